@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { must } from '../src/base/assert.ts';
-import { pdCtlRegionOutput, pdCtlStoreOutput } from '../src/dump/compose.ts';
+import { pdCtlRegionOutput, pdCtlStoreOutput } from '../src/dump/synthetic-cluster.ts';
 import { EXAMPLE_CLUSTER } from '../src/dump/example.ts';
 import { changefeedText, TROUBLESHOOTING_TEST_CASES, slowTableLine } from '../src/dump/testing.ts';
 import { decodeLink } from '../src/scenario/link/codec.ts';

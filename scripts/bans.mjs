@@ -198,7 +198,7 @@ const RAW_MATERIAL = new Map([
   ['heldBy', ['src/app/in-english.ts', 'src/cli/report-text.ts']],
   ['evaluations', LISTERS],
   // A receipt says whether one check was violated.
-  ['violations', [...LISTERS, 'src/cli/bench/recovery.ts', 'src/ui/causes/receipt-promises.ts']],
+  ['violations', [...LISTERS, 'src/cli/bench/recovery.ts', 'src/ui/causes/evidence-order.ts']],
 ]);
 
 /**

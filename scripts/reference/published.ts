@@ -2,7 +2,7 @@ import { assert } from '../../src/base/assert.ts';
 import { ok } from '../../src/base/result.ts';
 import { DEFAULT_BASE_URL } from '../../src/headless/link-base.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { sameScenario } from '../../src/scenario/document/sparse.ts';
+import { sameScenario } from '../../src/scenario/document/omit-defaults.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
 import { publishedScenario } from '../../src/scenario/published/documents.ts';
 import {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { runToOpenFromUrl } from './address.ts';
 
-describe('openedAt', () => {
+describe('runToOpenFromUrl', () => {
   it('opens the default story when the address says nothing', async () => {
     for (const href of ['http://host/', 'http://host/#', 'http://host/#/']) {
       expect(await runToOpenFromUrl(href)).toMatchObject({

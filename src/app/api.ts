@@ -23,7 +23,7 @@ import type { Commands } from '../ui/state/edit-history.ts';
 import type { RefusalReason } from '../worker/protocol.ts';
 import { runToOpenFromScenario, runToOpenFromUrl, readScenarioDocument } from './address.ts';
 import type { RunToOpen } from './address.ts';
-import { ApiCallQueue } from './call-order.ts';
+import { ApiCallQueue } from './api-call-queue.ts';
 import { withArgumentChecks } from './checked-api.ts';
 import type { RunOpener } from './opener.ts';
 import { isUserActingInLesson, exitLessonToFullView } from '../ui/state/lesson.ts';

@@ -1,11 +1,11 @@
 import { RELEASE_NAME } from '../model/release.ts';
-import { nonDefaultDisplayChoices } from '../scenario/link/choices.ts';
+import { nonDefaultDisplayChoices } from '../scenario/link/display-choices.ts';
 import { userCommandIndexesOf } from '../ui/state/original.ts';
 import type { Page } from '../ui/state/page.ts';
 import type { UiStore } from '../ui/state/store.ts';
 import type { EngineClient } from '../worker/client.ts';
 import { defaultRunToOpen, runToOpenFromScenario } from './address.ts';
-import type { AddressBar } from './history.ts';
+import type { AddressBar } from './address-bar.ts';
 import type { RunOpener } from './opener.ts';
 import { reloadWithRun, crashKindOf } from './crash-reload.ts';
 

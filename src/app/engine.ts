@@ -1,6 +1,6 @@
 import type { EngineClient, WorkerPort } from '../worker/client.ts';
 import { createEngineClient } from '../worker/client.ts';
-import { SpareEnginePool } from '../worker/spares.ts';
+import { SpareEnginePool } from '../worker/spare-engines.ts';
 
 declare global {
   interface Window {

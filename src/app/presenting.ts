@@ -12,7 +12,7 @@ import { narrate } from '../ui/narration/narrate.ts';
 import { showView, toggleDock, VIEW_IDS } from '../ui/state/tools.ts';
 import { say } from '../ui/strings/index.ts';
 import { THEME_CHOICES } from '../ui/theme/theme.ts';
-import { stepPageClock } from '../ui/state/page-host.ts';
+import { stepPageClock } from '../ui/state/page-environment.ts';
 import type { Controller } from '../ui/state/controller.ts';
 import { screenHidesRun } from '../ui/state/screen.ts';
 import { goToLessonStop } from '../ui/state/lesson-moves.ts';

@@ -7,7 +7,7 @@ import { Rng } from './rng.ts';
 import type { SectionedBytes } from './sections.ts';
 import type { HasNormalisableLayout } from './normalise.ts';
 import { NORMALISE_LAYOUT_METHOD } from './normalise.ts';
-import { SharedAcrossCopies } from './shared.ts';
+import { SharedAcrossCopies } from './shared-across-copies.ts';
 
 class Tree extends SharedAcrossCopies {
   readonly leaves = [1, 2, 3];

@@ -41,7 +41,7 @@ import { RecordList } from './record-list.ts';
 import { Rng } from './rng.ts';
 import type { SectionedBytes } from './sections.ts';
 import type { ObjectShape } from './shapes.ts';
-import type { RngStreamTable } from './stream-table.ts';
+import type { RngStreamTable } from './rng-stream-table.ts';
 import type { InternTables } from './intern-tables.ts';
 
 /** The placeholder id of an object that is referenced only once, and so needs no real id. */

@@ -1,4 +1,4 @@
-import { SharedAcrossCopies } from './shared.ts';
+import { SharedAcrossCopies } from './shared-across-copies.ts';
 import { EMPTY_OBJECT_FIELDS } from './graph-tags.ts';
 import type { ObjectFields, INTEGER_ARRAY_CLASSES, IntegerArray } from './graph-tags.ts';
 import { RecordList } from './record-list.ts';

@@ -1,4 +1,4 @@
-import { SharedAcrossCopies } from './shared.ts';
+import { SharedAcrossCopies } from './shared-across-copies.ts';
 
 /** Returns every object and function that is reachable from `root`, without looking inside `SharedAcrossCopies` objects. */
 export function reachableObjects(root: object): Set<unknown> {

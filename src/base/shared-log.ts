@@ -1,5 +1,5 @@
-import { isDeepEqual } from './same.ts';
-import { SharedAcrossCopies } from './shared.ts';
+import { isDeepEqual } from './deep-equal.ts';
+import { SharedAcrossCopies } from './shared-across-copies.ts';
 
 /** The backing list of a `SharedLog`, shared by all its clones. */
 class Appended<T> extends SharedAcrossCopies {

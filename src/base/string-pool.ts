@@ -1,7 +1,7 @@
 import { must } from './assert.ts';
 import { ByteReader, ByteWriter } from './bytes.ts';
 import { hasNonLatin1Chars, readChars, writeChars } from './chars.ts';
-import { SharedAcrossCopies } from './shared.ts';
+import { SharedAcrossCopies } from './shared-across-copies.ts';
 
 export const STRINGS_PER_PAGE = 1_024;
 /**

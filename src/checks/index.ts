@@ -8,7 +8,7 @@ import { SCHEMA_CHECKS } from './schemas/index.ts';
 import { STREAM_CHECKS } from './streaming/index.ts';
 
 export { SharedCheckState } from './basis/shared-state.ts';
-export { CopyOnWriteNumbers } from './basis/chunks.ts';
+export { CopyOnWriteNumbers } from './basis/copy-on-write.ts';
 export type { RegionColumn, RegionStateTable } from './basis/region-state-table.ts';
 export type { KeyIdTable } from './basis/key-table.ts';
 export type {

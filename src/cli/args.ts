@@ -1,6 +1,6 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import { didYouMean } from '../scenario/nearest.ts';
+import { didYouMean } from '../scenario/nearest-spelling.ts';
 
 /** A sentence of the command-line help. The required full stop keeps an empty one from compiling. */
 export type HelpText = `${string}.`;

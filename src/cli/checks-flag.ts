@@ -1,6 +1,6 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import { didYouMean } from '../scenario/nearest.ts';
+import { didYouMean } from '../scenario/nearest-spelling.ts';
 import type { CliDependencies } from './dependencies.ts';
 
 /** Parses `--checks election-safety,bank-sum`: a run with fewer checks is faster. Undefined means all checks. */

@@ -1,6 +1,6 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import { didYouMean } from '../scenario/nearest.ts';
+import { didYouMean } from '../scenario/nearest-spelling.ts';
 import { BENCH_COMMAND } from './bench/bench.ts';
 import type { CliCommand } from './command.ts';
 import { COMPARE_COMMAND } from './compare.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { encodedTidbRowKey } from '../dump/compose.ts';
+import { encodedTidbRowKey } from '../dump/synthetic-cluster.ts';
 import { engineAt } from '../engine/testing.ts';
 import { encodeRawKey } from '../model/key.ts';
 import { parseScenario } from '../scenario/document/parse.ts';

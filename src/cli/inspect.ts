@@ -9,7 +9,7 @@ import { parsePastedText, TEXT_BYTES_MAX } from '../dump/read/text.ts';
 import { formatInteger, formatPercent, formatMib } from '../dump/words/format.ts';
 import type { InspectReport } from '../headless/inspect.ts';
 import { importByZoneLabel, inspectReport, sentenceInEnglish, parsePlanOption } from '../headless/inspect.ts';
-import { omitDefaults } from '../scenario/document/sparse.ts';
+import { omitDefaults } from '../scenario/document/omit-defaults.ts';
 import type { Args, Flag } from './args.ts';
 import type { CliCommand } from './command.ts';
 import { JSON_FLAG } from './flags.ts';

@@ -9,7 +9,7 @@ import {
 import type { LayoutsPlan } from '../headless/layouts.ts';
 import { LAYOUT_WORKLOADS, LAYOUTS_MAX } from '../model/layouts.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import { settingsIgnoredByLayout } from '../scenario/layouts/dropped.ts';
+import { settingsIgnoredByLayout } from '../scenario/layouts/ignored-settings.ts';
 import { reduceToLayout } from '../scenario/layouts/layout.ts';
 import {
   isPreset,
@@ -19,7 +19,7 @@ import {
   DEFAULT_LAYOUTS_REQUEST,
 } from '../scenario/layouts/presets.ts';
 import type { LayoutsRequest } from '../scenario/layouts/presets.ts';
-import { didYouMean } from '../scenario/nearest.ts';
+import { didYouMean } from '../scenario/nearest-spelling.ts';
 import type { Args } from './args.ts';
 import type { CliCommand } from './command.ts';
 import { ProgressCounter } from './progress-counter.ts';

@@ -17,7 +17,7 @@ import { UNKNOWN_LINK_ORIGIN, NO_VIEWPOINT } from '../scenario/link/viewpoint.ts
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { libraryDoc, libraryList } from '../scenario/library/index.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
-import { didYouMean } from '../scenario/nearest.ts';
+import { didYouMean } from '../scenario/nearest-spelling.ts';
 import { parseScenarioText } from '../scenario/document/parse.ts';
 import { timersInUseOf } from '../scenario/document/timers.ts';
 import { applyVariantChanges } from '../scenario/document/variant.ts';

@@ -2,7 +2,7 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { FuzzReport, HistoryReport, RuleId } from '../raft/fuzz.ts';
 import { RULE_IDS } from '../raft/fuzz.ts';
-import { didYouMean } from '../scenario/nearest.ts';
+import { didYouMean } from '../scenario/nearest-spelling.ts';
 import type { Args } from './args.ts';
 import type { CliCommand } from './command.ts';
 import { NO_ARGUMENTS } from './command.ts';

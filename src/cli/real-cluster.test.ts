@@ -2,7 +2,12 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
-import { pdCtlOutput, randomSyntheticCluster, pdCtlRegionOutput, pdCtlStoreOutput } from '../dump/compose.ts';
+import {
+  pdCtlOutput,
+  randomSyntheticCluster,
+  pdCtlRegionOutput,
+  pdCtlStoreOutput,
+} from '../dump/synthetic-cluster.ts';
 import { FIRST_PD_ROUND_US } from '../dump/document/config.ts';
 import { scenarioOfImportedCluster } from '../dump/document/index.ts';
 import type { ImportedCluster } from '../dump/cluster.ts';

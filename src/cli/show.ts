@@ -1,6 +1,6 @@
 import type { Result } from '../base/result.ts';
 import { ok } from '../base/result.ts';
-import { cloneAsJson, omitDefaults } from '../scenario/document/sparse.ts';
+import { cloneAsJson, omitDefaults } from '../scenario/document/omit-defaults.ts';
 import type { Args } from './args.ts';
 import type { CliCommand } from './command.ts';
 import { EXIT_OK } from './command.ts';

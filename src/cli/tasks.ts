@@ -1,6 +1,6 @@
 import { cpuUsage } from 'node:process';
 import type { Result } from '../base/result.ts';
-import { simulateTradeOffPoint } from '../engine/figures/play-point.ts';
+import { simulateTradeOffPoint } from '../engine/figures/trade-off-point.ts';
 import type { RuleOffRunResult, SeedTrialResult } from '../engine/index.ts';
 import { runFailureSearchJob, playUntilViolation, simulateLayoutJob } from '../engine/index.ts';
 import type { SweepTask } from '../headless/sweep.ts';

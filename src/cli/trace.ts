@@ -2,7 +2,7 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { formatTimeToMs } from '../model/time.ts';
 import type { TraceRecord } from '../model/trace.ts';
-import { didYouMean } from '../scenario/nearest.ts';
+import { didYouMean } from '../scenario/nearest-spelling.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { TRACE_KINDS } from '../scenario/document/trace-kinds.ts';
 import type { Args } from './args.ts';

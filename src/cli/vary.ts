@@ -10,7 +10,7 @@ import {
   type PlottedFigureId,
   type PointResults,
 } from '../model/trade-off.ts';
-import { flatCurveWords, tradeOffRemarkWords } from '../model/words/point.ts';
+import { flatCurveWords, tradeOffRemarkWords } from '../model/words/trade-off.ts';
 import { formatSeconds } from '../scenario/actions/index.ts';
 import { timersInUseOf } from '../scenario/document/timers.ts';
 import { publishedDesignOf } from '../scenario/library/design-of.ts';

@@ -10,10 +10,10 @@ import {
   unique,
 } from './lists.ts';
 import { mergeParsedTexts, mergeStoreReports } from './join.ts';
-import { isTiflash } from './read/reading.ts';
+import { isTiflash } from './read/parsed-text.ts';
 import { replicationModeOf, placementRulesInForce, storeLimitsOf } from './placement.ts';
 import type { LogKind } from './read/log-kinds.ts';
-import type { PastedContentKind, LogLine, ParsedText, Region, Store } from './read/reading.ts';
+import type { PastedContentKind, LogLine, ParsedText, Region, Store } from './read/parsed-text.ts';
 import { importedSettingsOf } from './settings.ts';
 import { MINUTE } from './time.ts';
 import type { Sentence } from './words/index.ts';

@@ -1,5 +1,5 @@
-import { pdCtlOutput, pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from './compose.ts';
-import type { SyntheticCluster } from './compose.ts';
+import { pdCtlOutput, pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from './synthetic-cluster.ts';
+import type { SyntheticCluster } from './synthetic-cluster.ts';
 
 /** A small example cluster with one of each common problem. */
 export const EXAMPLE_CLUSTER: SyntheticCluster = {

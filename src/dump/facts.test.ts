@@ -13,9 +13,9 @@ import {
   pdCtlRegionOutput,
   encodedTidbRowKey,
   pdCtlStoreOutput,
-} from './compose.ts';
+} from './synthetic-cluster.ts';
 import { scenarioOfImportedCluster } from './document/index.ts';
-import { groupRegions } from './document/reduce.ts';
+import { groupRegions } from './document/region-groups.ts';
 import type { ImportedCluster } from './cluster.ts';
 import { EXAMPLE_CLUSTER } from './example.ts';
 import { withoutFalse, STORIES_BY_SYMPTOM } from './questions/fact.ts';
@@ -23,7 +23,7 @@ import { estimatedStoreLossFacts } from './questions/loss-bounds.ts';
 import { storeAndZoneLossFacts } from './questions/loss.ts';
 import { decodeHexKey, describeKey } from './keys.ts';
 import { idsOf, sum } from './lists.ts';
-import type { Region } from './read/reading.ts';
+import type { Region } from './read/parsed-text.ts';
 import realAnswers from './real-answers.json' with { type: 'json' };
 import {
   findingsText,

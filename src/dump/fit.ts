@@ -6,7 +6,7 @@ import type { PlacementRule } from '../model/placement/rules.ts';
 import { isTiflash, replicaStoresOf } from './cluster.ts';
 import type { ImportedCluster } from './cluster.ts';
 import { maxByPerKey } from './lists.ts';
-import type { Region, Store } from './read/reading.ts';
+import type { Region, Store } from './read/parsed-text.ts';
 import { unresponsiveStoresOf } from './voting.ts';
 
 /** Fits the Regions of an imported cluster to its placement rules. */

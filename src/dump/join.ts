@@ -1,6 +1,6 @@
 import { maxByPerKey, groupBy, maxBy, filterByNonNullFields, sum } from './lists.ts';
-import { generateRegionsForNewStores } from './invent.ts';
-import { emptyParsedText, isTiflash } from './read/reading.ts';
+import { generateRegionsForNewStores } from './generated-regions.ts';
+import { emptyParsedText, isTiflash } from './read/parsed-text.ts';
 import type {
   ListCompleteness,
   PastedContentKind,
@@ -9,7 +9,7 @@ import type {
   PartialRegionInfo,
   ServerKnownByAddress,
   Store,
-} from './read/reading.ts';
+} from './read/parsed-text.ts';
 import { fallbackLeader } from './read/regions.ts';
 import { storesLackLeaders } from './unreported.ts';
 

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encodeRawKey } from '../model/key.ts';
 import { tableOfBoundary } from '../model/record-key.ts';
-import { encodeHexKey, encodedTidbRowKey } from './compose.ts';
+import { encodeHexKey, encodedTidbRowKey } from './synthetic-cluster.ts';
 import { anonymizedKeys, readableKeys } from './document/boundaries.ts';
 import { decodeHexKey, describeKey, readKey, tableOfEncodedKey } from './keys.ts';
 import { unique } from './lists.ts';

@@ -3,7 +3,7 @@ import { REPLICA_COUNT_TOLERANCE, isTiflash, replicasPerRegion } from './cluster
 import type { ImportedCluster } from './cluster.ts';
 import { labelledStore } from './fit.ts';
 import { idsOf } from './lists.ts';
-import type { Region } from './read/reading.ts';
+import type { Region } from './read/parsed-text.ts';
 import type { Sentence } from './words/index.ts';
 
 /** An upper bound on the share of Regions that PD is moving at one time. Each of those Regions has one extra replica for a while. */

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { ruleName } from '../model/placement/rules.ts';
-import { pdCtlOutput, pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from './compose.ts';
+import { pdCtlOutput, pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from './synthetic-cluster.ts';
 import { EXAMPLE_CLUSTER } from './example.ts';
 import { rulesOfRegion } from './fit.ts';
 import { clusterFromTexts, storeOutputWithStatuses } from './testing.ts';
-import { isStoreFull } from './room.ts';
+import { isStoreFull } from './store-space.ts';
 
 const SHOW = 'config placement-rules show';
 const USUAL = { group_id: 'pd', id: 'default', start_key: '', end_key: '', role: 'voter', count: 3 };

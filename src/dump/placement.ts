@@ -9,7 +9,7 @@ import type { PlacementRule, RuleGroup } from '../model/placement/rules.ts';
 import { maxByPerKey, unique } from './lists.ts';
 import { asNonNegativeNumber } from './read/json.ts';
 import type { StoreLimit } from './read/placement.ts';
-import { isTiflash, type ParsedText, type Store } from './read/reading.ts';
+import { isTiflash, type ParsedText, type Store } from './read/parsed-text.ts';
 import type { ImportedSettings } from './settings.ts';
 import { LIFTED_STORE_LIMIT } from './store-limit.ts';
 import { parseDurationMs, MINUTE } from './time.ts';

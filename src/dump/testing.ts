@@ -1,5 +1,5 @@
 import { formatStatement } from '../model/words/statement.ts';
-import { pdCtlOutput, pdCtlRegionOutput, pdCtlStoreOutput } from './compose.ts';
+import { pdCtlOutput, pdCtlRegionOutput, pdCtlStoreOutput } from './synthetic-cluster.ts';
 import { importCluster } from './cluster.ts';
 import type { ImportedCluster } from './cluster.ts';
 import { EXAMPLE_CLUSTER, examplePdCtlOutput } from './example.ts';

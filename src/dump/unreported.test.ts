@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from './compose.ts';
+import { pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from './synthetic-cluster.ts';
 import { planClusterChange } from './plan/index.ts';
 import { diagnoseCluster } from './questions/index.ts';
 import { findingsText, clusterFromTexts } from './testing.ts';

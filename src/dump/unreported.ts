@@ -1,5 +1,5 @@
 import { sum } from './lists.ts';
-import type { PastedContentKind, Region, Store } from './read/reading.ts';
+import type { PastedContentKind, Region, Store } from './read/parsed-text.ts';
 
 /** PD persists a Region's replicas, but not its leader, size or load. After a restart, PD lacks those until the Region reports again. */
 

@@ -1,6 +1,6 @@
 import { type ImportedCluster, isStoreDead, replicaStoresOf } from './cluster.ts';
 import { unique } from './lists.ts';
-import type { Region } from './read/reading.ts';
+import type { Region } from './read/parsed-text.ts';
 
 /** Decides which replicas can vote. The diagnosis and the change planner both use this file, so that they cannot disagree. */
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { libraryDoc } from '../scenario/library/index.ts';
-import { setScenarioFields } from '../scenario/document/set.ts';
+import { setScenarioFields } from '../scenario/document/set-fields.ts';
 import type { Action } from '../model/command.ts';
 import { createEngine } from './index.ts';
 import { english } from '../model/words/index.ts';

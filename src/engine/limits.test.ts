@@ -4,8 +4,8 @@ import { LIMIT_IDS, type LimitId, SERVER_LIMITS } from '../model/server-limits.t
 import { US_PER_MS } from '../model/time.ts';
 import { parseTimedCommand } from '../scenario/actions/parse-action.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import { setScenarioFields } from '../scenario/document/set.ts';
-import { trackFirstCoverageHits } from './sweep/marks.ts';
+import { setScenarioFields } from '../scenario/document/set-fields.ts';
+import { trackFirstCoverageHits } from './sweep/coverage-hits.ts';
 import { engineOf, storyOf } from './testing.ts';
 
 /** A story in which some limits matter. */

@@ -1,7 +1,7 @@
 import { must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import type { FaultEffect } from '../model/effect.ts';
+import type { FaultEffect } from '../model/fault-effect.ts';
 import type { ZoneId } from '../model/ids.ts';
 import { parseSignedDuration } from '../model/time.ts';
 import type { FaultStatement } from '../model/words/faults.ts';

@@ -1,4 +1,4 @@
-import type { FaultEffect } from '../model/effect.ts';
+import type { FaultEffect } from '../model/fault-effect.ts';
 import type { LinkDirections } from '../model/words/faults.ts';
 import type { FaultParam, FaultParams } from './fault.ts';
 import { choiceParam, endpointParam, paramText } from './fault.ts';

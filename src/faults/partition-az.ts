@@ -1,4 +1,4 @@
-import type { FaultEffect } from '../model/effect.ts';
+import type { FaultEffect } from '../model/fault-effect.ts';
 import type { FaultKind } from './fault.ts';
 import { zoneParam, checkParams, paramText } from './fault.ts';
 

@@ -1,4 +1,4 @@
-import { workerTaskTagOfRegion } from '../model/effect.ts';
+import { workerTaskTagOfRegion } from '../model/fault-effect.ts';
 import type { FaultKind } from './fault.ts';
 import { checkParams, choiceParam, paramNumber, numberParam, processParam, paramText } from './fault.ts';
 

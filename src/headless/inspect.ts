@@ -8,7 +8,7 @@ import { type PlanReport, planReportOf } from '../dump/plan/report.ts';
 import { STORIES_BY_SYMPTOM } from '../dump/questions/fact.ts';
 import type { ClusterFindings } from '../dump/questions/index.ts';
 import { diagnoseCluster, diagnoseProblemsOnly } from '../dump/questions/index.ts';
-import type { ParsedText } from '../dump/read/reading.ts';
+import type { ParsedText } from '../dump/read/parsed-text.ts';
 import type { Sentence } from '../dump/words/index.ts';
 import { englishSentences } from '../dump/words/index.ts';
 import { formatStatement } from '../model/words/statement.ts';

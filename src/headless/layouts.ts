@@ -10,7 +10,7 @@ import { dataCopyCountOf, regionCount } from '../scenario/layouts/layout.ts';
 import { failureReplayScenario, layoutRunIds, FAILURE_REPLAY_FROM } from '../scenario/layouts/runs.ts';
 import type { LayoutJobResult, LayoutJob } from '../scenario/layouts/runs.ts';
 import { runAddress, writeAddress } from '../scenario/link/address.ts';
-import { didYouMean } from '../scenario/nearest.ts';
+import { didYouMean } from '../scenario/nearest-spelling.ts';
 
 /** A request to compare layouts: which layouts, under which load, seeds and failures. */
 export interface LayoutsPlan {

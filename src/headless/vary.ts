@@ -1,6 +1,6 @@
 import { fail, type Result } from '../base/result.ts';
 import { english } from '../model/words/index.ts';
-import { tradeOffRemarkWords } from '../model/words/point.ts';
+import { tradeOffRemarkWords } from '../model/words/trade-off.ts';
 import { formatStatement } from '../model/words/statement.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { planVary, type VaryPlan } from '../scenario/trade-off/plan.ts';

@@ -1,5 +1,5 @@
 import { Rng } from '../base/rng.ts';
-import { trialBranchingFrom } from './leads.ts';
+import { trialBranchingFrom } from './corpus.ts';
 import { TRIALS_PER_ROUND, type HuntJobRunner } from './runner.ts';
 import { shrinkFailure } from './shrink.ts';
 import {

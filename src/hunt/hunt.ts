@@ -1,6 +1,6 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
-import { rerunFromBranchPoints } from './futures.ts';
+import { rerunFromBranchPoints } from './branched-reruns.ts';
 import { huntUserVisibleHarm } from './harm.ts';
 import type { TrialResult, HuntJobExecutor, StopFlag } from './job.ts';
 import { isHang } from './job.ts';

@@ -4,8 +4,8 @@ export {
   RERUNS_PER_BRANCH_POINT,
   branchTimesOfFailingRun,
   expectsRecovery,
-} from './futures.ts';
-export { faultEndingCommands } from './healing.ts';
+} from './branched-reruns.ts';
+export { faultEndingCommands } from './fault-repairs.ts';
 export { hunt, initialHuntState } from './hunt.ts';
 export * from './job.ts';
 export * from './state.ts';

@@ -1,10 +1,10 @@
 import { must } from '../base/assert.ts';
-import { isDeepEqual } from '../base/same.ts';
+import { isDeepEqual } from '../base/deep-equal.ts';
 import type { SystemConfig } from '../model/config.ts';
 import { US_PER_MS } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { validate } from '../scenario/document/validate.ts';
-import { faultEndingCommands } from './healing.ts';
+import { faultEndingCommands } from './fault-repairs.ts';
 import { type RunFailure, type HuntJob, isHang, type TrialResult } from './job.ts';
 import type { HuntJobRunner } from './runner.ts';
 import type { FailingRun, ShrunkRun } from './state.ts';

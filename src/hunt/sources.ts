@@ -12,7 +12,7 @@ import { SCHEMA_RULES } from '../scenario/rules/schemas.ts';
 import { STREAM_RULES } from '../scenario/rules/streaming.ts';
 import { TIMESTAMP_RULES } from '../scenario/rules/timestamps.ts';
 import { TXN_RULES } from '../scenario/rules/txn.ts';
-import { type RandomScenarioOutline, RANDOM_SCENARIO_OUTLINES, outlinesForTopics } from './draw/plots.ts';
+import { type RandomScenarioOutline, RANDOM_SCENARIO_OUTLINES, outlinesForTopics } from './draw/outlines.ts';
 import { commandKindOf } from './job.ts';
 import { canRulesApplyToScenario } from './features.ts';
 

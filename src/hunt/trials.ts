@@ -1,12 +1,12 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { Rng } from '../base/rng.ts';
-import { isDeepEqual } from '../base/same.ts';
+import { isDeepEqual } from '../base/deep-equal.ts';
 import type { RuleSet, SystemConfig } from '../model/config.ts';
 import { US_PER_MS, US_PER_S } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
-import { setScenarioFields } from '../scenario/document/set.ts';
-import { didYouMean } from '../scenario/nearest.ts';
+import { setScenarioFields } from '../scenario/document/set-fields.ts';
+import { didYouMean } from '../scenario/nearest-spelling.ts';
 import type { RuleSpec } from '../scenario/rules/index.ts';
 import { RULE_IDS, RULES, withRuleSwitched } from '../scenario/rules/index.ts';
 import type { TrialSource } from './sources.ts';
@@ -14,7 +14,7 @@ import { trialSourcesFor } from './sources.ts';
 import { drawScenario } from './draw/index.ts';
 import { drawRegionRaceScenario } from './draw/race.ts';
 import type { HuntJob, TrialResult } from './job.ts';
-import { type trialBranchingFrom, CoverageGuidedCorpus } from './leads.ts';
+import { type trialBranchingFrom, CoverageGuidedCorpus } from './corpus.ts';
 import { TRIALS_PER_ROUND } from './runner.ts';
 import { type HuntPlan, runsGivenScenarioUnchanged } from './state.ts';
 import { withStressedSettings } from './stress.ts';
@@ -22,8 +22,8 @@ import { prepareForFaultInjection, varyScenarioRandomly, withOneIncident } from 
 import { must } from '../base/assert.ts';
 import { FAST_TIMERS_CONFIG } from '../scenario/document/defaults.ts';
 import { canRulesApplyToScenario } from './features.ts';
-import type { RandomScenarioOutline } from './draw/plots.ts';
-import { pick } from './chance.ts';
+import type { RandomScenarioOutline } from './draw/outlines.ts';
+import { pick } from './random-draws.ts';
 
 /**
  * The length to which an example scenario is cut before its script is varied or faults are added. Some allow two minutes, but have shown

@@ -5,7 +5,7 @@ import { sortCommands } from '../scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { validate } from '../scenario/document/validate.ts';
 import { DEFAULT_MIXED } from '../scenario/workloads/mixed.ts';
-import { pick, randomDurationUs } from './chance.ts';
+import { pick, randomDurationUs } from './random-draws.ts';
 import { drawIncident, drawReplacementCommands } from './incidents/index.ts';
 import { commandGroupsOf } from './shrink.ts';
 

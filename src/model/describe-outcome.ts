@@ -6,7 +6,7 @@ import {
   gapLengthMs,
   DOWNSTREAM_CLUSTER_TARGET_ID,
 } from './outcome.ts';
-import { isAnyCheckpointProvenWrong } from './refuted.ts';
+import { isAnyCheckpointProvenWrong } from './proven-wrong.ts';
 import { isUpstreamWriteLoss } from './verdict.ts';
 import type {
   ReplicationTargetName,

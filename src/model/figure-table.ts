@@ -1,4 +1,4 @@
-import type { QuantileSketch } from '../base/sketch.ts';
+import type { QuantileSketch } from '../base/quantile-sketch.ts';
 import type { RecoveryReport } from './report.ts';
 import { US_PER_MS, US_PER_S } from './time.ts';
 import type { SimTime } from './time.ts';

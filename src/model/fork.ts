@@ -1,4 +1,4 @@
-import type { RaceDiagramData } from './history.ts';
+import type { RaceDiagramData } from './race-diagram.ts';
 import type { ProcessId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { EventOf } from './trace.ts';

@@ -1,4 +1,4 @@
-import type { QuantileSketch } from '../base/sketch.ts';
+import type { QuantileSketch } from '../base/quantile-sketch.ts';
 import { US_PER_MS } from './time.ts';
 
 export interface Quantiles {

@@ -1,7 +1,7 @@
 import type { FigureId } from './figure-table.ts';
 import type { WaitStatement } from './words/causes.ts';
 import type { OutcomeStatement } from './words/outcome.ts';
-import type { TradeOffRemark } from './words/point.ts';
+import type { TradeOffRemark } from './words/trade-off.ts';
 
 /**
  * The metrics that a trade-off chart plots against a setting. Each point is one seed, so two values count as different only if they differ

@@ -1,7 +1,7 @@
 import type { Locator, Page } from 'playwright-core';
 import type { Action } from '../model/command.ts';
 import type { EntityRef } from '../model/inspection.ts';
-import { didYouMean } from '../scenario/nearest.ts';
+import { didYouMean } from '../scenario/nearest-spelling.ts';
 import { DemoError, firstLineOfError } from './errors.ts';
 import type { Pointer } from './pointer.ts';
 import type { RemoteApi } from './remote.ts';

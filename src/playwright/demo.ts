@@ -11,7 +11,7 @@ import { formatAction } from '../scenario/actions/index.ts';
 import { parseAction, parseActionObject } from '../scenario/actions/parse-action.ts';
 import { libraryList } from '../scenario/library/index.ts';
 import { paramOf, routeOf } from '../scenario/link/route.ts';
-import { didYouMean } from '../scenario/nearest.ts';
+import { didYouMean } from '../scenario/nearest-spelling.ts';
 import { linkNameOfChartPoint } from '../scenario/trade-off/plan.ts';
 import type { Controls } from './controls.ts';
 import { DemoError, parseMicroseconds, requirePositive, unwrapOrThrow } from './errors.ts';

@@ -15,7 +15,7 @@ import { LIMITS } from './document/limits.ts';
 import { sortCommands } from './document/commands.ts';
 import { parseScenario } from './document/parse.ts';
 import { RULE_IDS } from './rules/index.ts';
-import { cloneAsJson, sameScenario, omitDefaults } from './document/sparse.ts';
+import { cloneAsJson, sameScenario, omitDefaults } from './document/omit-defaults.ts';
 
 const name = fc.stringMatching(/^[a-z0-9][a-z0-9_-]{0,12}$/);
 const key = fc.stringMatching(/^[\x20-\x7e]{1,20}$/);

@@ -7,7 +7,7 @@ import { deflateAscii } from './link/deflate.ts';
 import type { ScenarioDoc } from './document/document.ts';
 import { libraryDoc } from './library/index.ts';
 import { LIMITS } from './document/limits.ts';
-import { omitDefaults } from './document/sparse.ts';
+import { omitDefaults } from './document/omit-defaults.ts';
 
 /** A corrupted link for tests, such as chat programs, curious users or attackers produce. */
 export interface BadLink {

@@ -1,4 +1,4 @@
-import type { FaultEffect, LinkEndpoint } from '../model/effect.ts';
+import type { FaultEffect, LinkEndpoint } from '../model/fault-effect.ts';
 import type { ZoneId, ProcessId } from '../model/ids.ts';
 import type { WriteRefusal } from '../model/target-errors.ts';
 import type { SimTime } from '../model/time.ts';

@@ -1,6 +1,6 @@
 import { assert } from '../base/assert.ts';
 import type { Fingerprint } from '../base/hash.ts';
-import { UNHASHED_TRACE_PARTS } from '../model/explanations.ts';
+import { UNHASHED_TRACE_PARTS } from '../model/unhashed-trace.ts';
 import type { ProcessId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
 import type { TraceEvent } from '../model/trace.ts';

@@ -1,6 +1,6 @@
 import { must } from '../base/assert.ts';
 import type { ActorContext } from './actor.ts';
-import { exponential } from './draw.ts';
+import { exponential } from './exponential.ts';
 import type { LocalEventQueueItem } from './item.ts';
 import type { Process } from './process.ts';
 import type { World } from './world.ts';

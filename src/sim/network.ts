@@ -2,7 +2,7 @@ import type { Rng } from '../base/rng.ts';
 import type { NetConfig } from '../model/config.ts';
 import type { ZoneId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
-import { exponential } from './draw.ts';
+import { exponential } from './exponential.ts';
 import type { LinkCondition } from './condition.ts';
 import type { Delivery } from './item.ts';
 import type { Process } from './process.ts';

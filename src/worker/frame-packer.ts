@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../base/same.ts';
+import { isDeepEqual } from '../base/deep-equal.ts';
 import type { Frame, PeerRow } from '../model/frame.ts';
 import type { TimeAxisMark } from '../model/series.ts';
 import { FIELDS_SENT_WHOLE, TABLE_NAMES, TABLE_ROW_KEYS } from './frame-packet.ts';

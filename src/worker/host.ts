@@ -1,14 +1,14 @@
 import { assert, must } from '../base/assert.ts';
 import type { Result } from '../base/result.ts';
 import { ok } from '../base/result.ts';
-import { isDeepEqual } from '../base/same.ts';
+import { isDeepEqual } from '../base/deep-equal.ts';
 import type { TraceFilter } from '../engine/api.ts';
 import { createEngineCore } from '../engine/core.ts';
 import type { EngineCore } from '../engine/core.ts';
 import { performClickedAction } from '../engine/free-play.ts';
 import { PairedRunComparison } from '../engine/outcome/comparison.ts';
 import type { ComparedRun } from '../engine/outcome/comparison.ts';
-import type { UserActionOptions } from '../model/click.ts';
+import type { UserActionOptions } from '../model/user-action-options.ts';
 import type { Action } from '../model/command.ts';
 import type { RunCondition } from '../model/condition.ts';
 import type { Frame } from '../model/frame.ts';
@@ -31,7 +31,7 @@ import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document
 import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
 import type { DisasterDrillRunner } from './drills.ts';
 import { PreviousRunCache } from './previous-run.ts';
-import { LastComputationCache } from './latest-work.ts';
+import { LastComputationCache } from './last-computation-cache.ts';
 import type {
   EditReply,
   EngineCalls,
@@ -354,7 +354,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   layoutJob: EngineCalls['layoutJob'] = async (job) =>
     (await import('../engine/layouts/play.ts')).simulateLayoutJob(job);
   pointJob: EngineCalls['pointJob'] = async (scenario) =>
-    (await import('../engine/figures/play-point.ts')).simulateTradeOffPoint(scenario);
+    (await import('../engine/figures/trade-off-point.ts')).simulateTradeOffPoint(scenario);
   document: EngineCalls['document'] = async () => this.engine.savedDoc;
   print: EngineCalls['print'] = async (until) => this.engine.print(until);
 

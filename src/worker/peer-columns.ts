@@ -1,5 +1,5 @@
 import { assert, must } from '../base/assert.ts';
-import { isDeepEqual } from '../base/same.ts';
+import { isDeepEqual } from '../base/deep-equal.ts';
 import type { PeerRow } from '../model/frame.ts';
 
 /** The numeric fields of a peer row, in column order. */

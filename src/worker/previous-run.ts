@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../base/same.ts';
+import { isDeepEqual } from '../base/deep-equal.ts';
 import type { EngineCore } from '../engine/core.ts';
 import type { SimTime } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';

@@ -2,7 +2,7 @@ import type { Result } from '../base/result.ts';
 import type { TraceFilter, TraceWindow, WrittenFile } from '../engine/index.ts';
 import type { ComparedRun } from '../engine/outcome/comparison.ts';
 import type { HuntJobResult, HuntJob } from '../hunt/index.ts';
-import type { UserActionOptions } from '../model/click.ts';
+import type { UserActionOptions } from '../model/user-action-options.ts';
 import type { Action } from '../model/command.ts';
 import type { SqlHistory, SqlHistoryPosition } from '../model/sql-history.ts';
 import type { RunCondition } from '../model/condition.ts';

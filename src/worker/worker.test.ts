@@ -10,7 +10,7 @@ import { FramePacker } from './frame-packer.ts';
 import type { FramePacket, PackedTimelineMarks } from './frame-packet.ts';
 import { EngineHost } from './host.ts';
 import type { FrameEncoder } from './host.ts';
-import { SpareEnginePool } from './spares.ts';
+import { SpareEnginePool } from './spare-engines.ts';
 
 const S = 1_000_000;
 

@@ -17,7 +17,7 @@ import { roundTripUs } from '../../src/scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { parseScenario } from '../../src/scenario/document/parse.ts';
 import { sinkWarnings } from '../../src/scenario/document/sinks.ts';
-import { omitDefaults } from '../../src/scenario/document/sparse.ts';
+import { omitDefaults } from '../../src/scenario/document/omit-defaults.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
 import { readWorkloadsOf } from '../../src/scenario/workloads/traits.ts';

@@ -4,7 +4,7 @@ import type { Frame } from '../../src/model/frame.ts';
 import type { TimerPreset } from '../../src/model/timers.ts';
 import { describeCause } from '../../src/ui/base/cause-text.ts';
 import { resultLabel } from '../../src/ui/state/outcome-labels.ts';
-import { lineToRootCause } from '../../src/ui/causes/line.ts';
+import { lineToRootCause } from '../../src/ui/causes/root-cause-line.ts';
 import { stripMarkup } from '../../src/ui/narration/markup.ts';
 import { describeCurrentWait } from '../../src/ui/narration/situation.ts';
 import type { Injection } from './cases.ts';

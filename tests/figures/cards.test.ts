@@ -1,4 +1,4 @@
-import { simulateTradeOffPoint } from '../../src/engine/figures/play-point.ts';
+import { simulateTradeOffPoint } from '../../src/engine/figures/trade-off-point.ts';
 import type { RecordedResults } from '../../src/ui/subjects/recorded.ts';
 import { expectRecorded, readRecording } from './recording.ts';
 import { expect, test } from 'vitest';

@@ -9,7 +9,7 @@ import { withOtherRecoveryMethod } from '../../src/scenario/document/baselines.t
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { baselineScenarioOf } from '../../src/scenario/library/design-of.ts';
 import { scenarioOfLesson } from '../../src/scenario/library/path-runs.ts';
-import { withAndWithoutActionRows } from '../../src/ui/narration/click-table.ts';
+import { withAndWithoutActionRows } from '../../src/ui/narration/with-and-without-table.ts';
 import {
   designComparisonColumns,
   comparisonSideName,
@@ -20,7 +20,7 @@ import { layoutSorter } from '../../src/ui/pictures/layout-sorter.ts';
 import { keyAxisOf } from '../../src/ui/stage/key-axis.ts';
 import { caveatTitle } from '../../src/ui/state/outcome-labels.ts';
 import { say, loadLanguage } from '../../src/ui/strings/index.ts';
-import { replicationRoutePictureAt } from '../../src/ui/subjects/relay.ts';
+import { replicationRoutePictureAt } from '../../src/ui/subjects/replication-route.ts';
 import { tellerOf } from '../narration/teller.ts';
 import { cellsOf } from '../stories/cells.ts';
 import { engineOf, measured, verbClicks } from './moment.ts';

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { hash32 } from '../../src/base/hash.ts';
-import { simulateTradeOffPoint } from '../../src/engine/figures/play-point.ts';
+import { simulateTradeOffPoint } from '../../src/engine/figures/trade-off-point.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import { parseDuration } from '../../src/model/time.ts';
 import { buildPointFigures, type PlottedFigureId, type CurveKind } from '../../src/model/trade-off.ts';

@@ -8,9 +8,9 @@ import type { RootCauseStatement } from '../../src/model/words/causes.ts';
 import type { ScenarioCommand } from '../../src/scenario/document/document.ts';
 import { isTestWrite } from '../../src/scenario/document/test-write.ts';
 import { publishedDesignOf } from '../../src/scenario/library/design-of.ts';
-import { disruptionsOnPlot, disruptionCauseLabels } from '../../src/ui/story/cost-labels.ts';
-import type { DisruptionCauseLabel, PlotMetric } from '../../src/ui/story/cost-labels.ts';
-import { CHART_METRIC_BY_DESIGN } from '../../src/ui/story/parts.ts';
+import { disruptionsOnPlot, disruptionCauseLabels } from '../../src/ui/story/disruption-labels.ts';
+import type { DisruptionCauseLabel, PlotMetric } from '../../src/ui/story/disruption-labels.ts';
+import { CHART_METRIC_BY_DESIGN } from '../../src/ui/story/stage-content.ts';
 import { engineOf } from './moment.ts';
 
 /** Judges the chart's labels by runs that lack commands, and by the quantity that is plotted under each label. */

@@ -4,7 +4,7 @@ import { outcomeText } from '../../src/cli/outcome-text.ts';
 import { changedScenario, deliveryStateById, outcomeInEnglish } from '../../src/engine/outcome/testing.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import { lagAt } from '../../src/model/journal.ts';
-import { isCompleteToCheckpoint } from '../../src/model/refuted.ts';
+import { isCompleteToCheckpoint } from '../../src/model/proven-wrong.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { changefeedLagUs } from '../../src/ui/base/lookup.ts';

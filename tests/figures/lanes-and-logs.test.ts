@@ -5,7 +5,7 @@ import { US_PER_MS } from '../../src/model/time.ts';
 import { advancePlayhead, slowMotionForSteps } from '../../src/ui/narration/pace.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { raftLogPictureAt } from '../../src/ui/subjects/log.ts';
-import { regionsApplyingLate } from '../../src/ui/subjects/open-log.ts';
+import { regionsApplyingLate } from '../../src/ui/subjects/expanded-raft-log.ts';
 import { wrongLanes, wrongStripes } from './lanes-and-logs.ts';
 import { recordsOf } from './recount.ts';
 

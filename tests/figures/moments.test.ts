@@ -6,7 +6,7 @@ import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
 import { writesRows } from '../../src/scenario/workloads/traits.ts';
-import { withAndWithoutActionRows } from '../../src/ui/narration/click-table.ts';
+import { withAndWithoutActionRows } from '../../src/ui/narration/with-and-without-table.ts';
 import { designComparisonColumns, designComparisonRows } from '../../src/ui/narration/design-table.ts';
 import { commandEpisodeAt, groupCommandsIntoEpisodes } from '../../src/ui/narration/episode.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';

@@ -1,6 +1,6 @@
 import type { EngineCore } from '../../src/engine/core.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../../src/model/trace.ts';
-import type { ProtocolStep } from '../../src/ui/narration/evidence.ts';
+import type { ProtocolStep } from '../../src/ui/narration/command-data.ts';
 
 /** Judges the steps under the sentence. A promised one needs a rule or an exemption. */
 

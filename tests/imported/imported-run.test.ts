@@ -1,7 +1,11 @@
 import { afterEach, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { randomSyntheticCluster, pdCtlRegionOutput, pdCtlStoreOutput } from '../../src/dump/compose.ts';
-import type { SyntheticCluster } from '../../src/dump/compose.ts';
+import {
+  randomSyntheticCluster,
+  pdCtlRegionOutput,
+  pdCtlStoreOutput,
+} from '../../src/dump/synthetic-cluster.ts';
+import type { SyntheticCluster } from '../../src/dump/synthetic-cluster.ts';
 import { scenarioOfImportedCluster } from '../../src/dump/document/index.ts';
 import { planClusterChange } from '../../src/dump/plan/index.ts';
 import { clusterFromTexts } from '../../src/dump/testing.ts';

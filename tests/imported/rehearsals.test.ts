@@ -5,8 +5,8 @@ import {
   pdCtlRegionOutput,
   encodedTidbRowKey,
   pdCtlStoreOutput,
-} from '../../src/dump/compose.ts';
-import type { SyntheticCluster, SyntheticStore } from '../../src/dump/compose.ts';
+} from '../../src/dump/synthetic-cluster.ts';
+import type { SyntheticCluster, SyntheticStore } from '../../src/dump/synthetic-cluster.ts';
 import { scenarioOfImportedCluster } from '../../src/dump/document/index.ts';
 import { sum } from '../../src/dump/lists.ts';
 import { planClusterChange } from '../../src/dump/plan/index.ts';

@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { randomSyntheticCluster, pdCtlRegionOutput, pdCtlStoreOutput } from '../../src/dump/compose.ts';
+import {
+  randomSyntheticCluster,
+  pdCtlRegionOutput,
+  pdCtlStoreOutput,
+} from '../../src/dump/synthetic-cluster.ts';
 import { scenarioOfImportedCluster } from '../../src/dump/document/index.ts';
 import { clusterFromTexts } from '../../src/dump/testing.ts';
 import { simulateLayoutJob } from '../../src/engine/index.ts';

@@ -21,7 +21,7 @@ import {
 } from '../../src/ui/narration/verbs.ts';
 import type { ActionButtonVerb, ActionButtonVerbId } from '../../src/ui/narration/verbs.ts';
 import { baselineScenarioOf, publishedDesignOf } from '../../src/scenario/library/design-of.ts';
-import type { DesignComparison } from '../../src/ui/subjects/sides.ts';
+import type { DesignComparison } from '../../src/ui/subjects/design-comparison.ts';
 import { withLightLoad } from '../light.ts';
 import { measured } from '../measured.ts';
 

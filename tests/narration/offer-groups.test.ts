@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { groupMenuActionsByTarget } from '../../src/ui/actions/group-offers.ts';
+import { groupMenuActionsByTarget } from '../../src/ui/actions/group-menu-actions.ts';
 import { refTo } from '../../src/ui/base/refs.ts';
 import { allOfferedActions, offeredActionsFor } from '../../src/ui/offers/offers.ts';
 import { loadLanguage } from '../../src/ui/strings/index.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
-import { dropTargetsFor } from '../../src/ui/offers/drops.ts';
+import { dropTargetsFor } from '../../src/ui/offers/drop-targets.ts';
 import { isOneClickAction } from '../../src/ui/offers/offer.ts';
 import { allOfferedActions, offeredActionsFor } from '../../src/ui/offers/offers.ts';
 import { judgedBy, quickButtons } from '../offers.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { runActionButtonVerb } from '../../src/ui/actions/take-verb.ts';
+import { runActionButtonVerb } from '../../src/ui/actions/action-button-verbs.ts';
 import { playbackSpeedRangesOf } from '../../src/ui/state/story-pace.ts';
 import type { UiState } from '../../src/ui/state/store.ts';
 import { openTab } from '../page/tab.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { runActionButtonVerb, actionButtonVerbsByPlace } from '../../src/ui/actions/take-verb.ts';
+import { runActionButtonVerb, actionButtonVerbsByPlace } from '../../src/ui/actions/action-button-verbs.ts';
 import { stripMarkup } from '../../src/ui/narration/markup.ts';
 import { narrate } from '../../src/ui/narration/narrate.ts';
 import { FRAME_MS, openTab } from '../page/tab.ts';

@@ -5,7 +5,7 @@ import { cli } from '../../src/cli/testing.ts';
 import { ACTIONS } from '../../src/scenario/actions/index.ts';
 import { parseAction } from '../../src/scenario/actions/parse-action.ts';
 import { parseScenario } from '../../src/scenario/document/parse.ts';
-import { cloneAsJson, omitDefaults } from '../../src/scenario/document/sparse.ts';
+import { cloneAsJson, omitDefaults } from '../../src/scenario/document/omit-defaults.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 
 const ajv = new Ajv({ strict: true, code: { optimize: false } });

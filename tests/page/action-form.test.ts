@@ -10,13 +10,13 @@ import {
   paletteRowForAction,
   paletteRowsForActionKinds,
   searchTextOfPaletteRow,
-} from '../../src/ui/actions/choices.ts';
+} from '../../src/ui/actions/palette-rows.ts';
 import {
   actionFromFieldTexts,
   type FieldTexts,
   initialFieldTexts,
   parseTypedAction,
-} from '../../src/ui/actions/form/entries.ts';
+} from '../../src/ui/actions/form/field-texts.ts';
 import {
   EMPTY_ACTION_DRAFTS,
   formFieldsForAction,
@@ -24,7 +24,7 @@ import {
   actionKindStrings,
 } from '../../src/ui/actions/form/fields.ts';
 import { paletteMatchScore } from '../../src/ui/actions/palette-rank.ts';
-import { legacyMenuLabel } from '../../src/ui/offers/former-label.ts';
+import { legacyMenuLabel } from '../../src/ui/offers/legacy-label.ts';
 import { COMMON_ACTION_KINDS } from '../../src/ui/offers/common-offers.ts';
 import { allOfferedActions } from '../../src/ui/offers/offers.ts';
 import { isRedundantAction } from '../../src/ui/offers/redundant.ts';

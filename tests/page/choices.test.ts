@@ -3,8 +3,8 @@ import {
   DISPLAY_CHOICE_URL_PARAMS,
   nonDefaultDisplayChoices,
   DEFAULT_DISPLAY_CHOICES,
-} from '../../src/scenario/link/choices.ts';
-import { chooseStoryViewContents } from '../../src/ui/state/composition.ts';
+} from '../../src/scenario/link/display-choices.ts';
+import { chooseStoryViewContents } from '../../src/ui/state/story-view-contents.ts';
 import { goToLessonStop } from '../../src/ui/state/lesson-moves.ts';
 import { exitLessonToFullView } from '../../src/ui/state/lesson.ts';
 import { openTradeOffPlot } from '../../src/ui/state/open-trade-off.ts';

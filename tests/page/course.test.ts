@@ -6,7 +6,11 @@ import { cli } from '../../src/cli/testing.ts';
 import { LEARNING_PATH_IDS, stepsOfLearningPath } from '../../src/scenario/library/paths.ts';
 import { goToLessonStop } from '../../src/ui/state/lesson-moves.ts';
 import { exitLessonToFullView } from '../../src/ui/state/lesson.ts';
-import { isLessonFinished, firstUnfinishedLesson, lessonAfterPath } from '../../src/ui/state/progress.ts';
+import {
+  isLessonFinished,
+  firstUnfinishedLesson,
+  lessonAfterPath,
+} from '../../src/ui/state/lesson-progress.ts';
 import { lessonAddress } from '../../src/ui/state/viewpoint.ts';
 import { EngineHost } from '../../src/worker/host.ts';
 import { openTab, valueOf } from './tab.ts';

@@ -1,4 +1,4 @@
-import type { PartialDisplayChoices } from '../../src/scenario/link/choices.ts';
+import type { PartialDisplayChoices } from '../../src/scenario/link/display-choices.ts';
 
 /** For each choice, a value that is not its default. A new choice does not compile without one. */
 export const OTHER_CHOICES: Required<PartialDisplayChoices> = {

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, vi } from 'vitest';
-import { AddressBar } from '../../src/app/history.ts';
+import { AddressBar } from '../../src/app/address-bar.ts';
 import { RunOpener } from '../../src/app/opener.ts';
 import type { Result } from '../../src/base/result.ts';
 import type { Frame } from '../../src/model/frame.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { ok } from '../../src/base/result.ts';
 import { Rng } from '../../src/base/rng.ts';
-import { pick } from '../../src/hunt/chance.ts';
-import { DISPLAY_CHOICE_KEYS, nonDefaultDisplayChoices } from '../../src/scenario/link/choices.ts';
+import { pick } from '../../src/hunt/random-draws.ts';
+import { DISPLAY_CHOICE_KEYS, nonDefaultDisplayChoices } from '../../src/scenario/link/display-choices.ts';
 import { withRuleSwitched } from '../../src/scenario/rules/index.ts';
 import { removeCaptions, editStoryText, undoCaptionRemoval } from '../../src/ui/script/edit-story-text.ts';
 import { applyClickedAction } from '../../src/ui/state/apply-click.ts';
@@ -20,7 +20,7 @@ import {
 import { userCommandIndexesOf } from '../../src/ui/state/original.ts';
 import { rerun } from '../../src/ui/state/rerun.ts';
 import { showTool } from '../../src/ui/state/tools.ts';
-import { pressLessonSwitch } from '../../src/ui/state/your-turn.ts';
+import { pressLessonSwitch } from '../../src/ui/state/lesson-exercise.ts';
 import { TEST_ALL } from '../matrix.ts';
 import { OTHER_CHOICES } from './other-choices.ts';
 import { openTab, type TestTab } from './tab.ts';

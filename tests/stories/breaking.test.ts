@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { advanceRunTo, runWithAndWithoutRule } from '../../src/ui/breaking/run-both.ts';
-import { bankTotalEvidenceAt } from '../../src/ui/causes/receipt.ts';
+import { bankTotalEvidenceAt } from '../../src/ui/causes/evidence-query.ts';
 import { ruleById } from '../../src/ui/state/rules.ts';
 import { traceKindsFor } from '../../src/ui/subjects/trace-kinds.ts';
 import { startEngine } from './broken.ts';

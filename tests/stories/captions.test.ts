@@ -3,7 +3,7 @@ import { must } from '../../src/base/assert.ts';
 import { engineOf } from '../../src/engine/testing.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { RULES, withRuleSwitched } from '../../src/scenario/rules/index.ts';
-import { captionsValidUntil } from '../../src/ui/narration/script.ts';
+import { captionsValidUntil } from '../../src/ui/narration/caption-validity.ts';
 
 const stories = libraryList().map(({ id }) => must(libraryDoc(id), 'a story'));
 

@@ -4,9 +4,9 @@ import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { StoryId } from '../../src/scenario/library/catalogue.ts';
-import { quorumTallyCellMark } from '../../src/ui/causes/count.ts';
-import { lineToRootCause } from '../../src/ui/causes/line.ts';
-import { statusNotesInFrame } from '../../src/ui/causes/notes.ts';
+import { quorumTallyCellMark } from '../../src/ui/causes/quorum-marks.ts';
+import { lineToRootCause } from '../../src/ui/causes/root-cause-line.ts';
+import { statusNotesInFrame } from '../../src/ui/causes/status-notes.ts';
 import { cellsOf } from './cells.ts';
 
 const STEP_US = 100 * US_PER_MS;

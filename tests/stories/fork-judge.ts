@@ -1,10 +1,10 @@
 import { expect } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { isDeepEqual } from '../../src/base/same.ts';
+import { isDeepEqual } from '../../src/base/deep-equal.ts';
 import { isSameFailure } from '../../src/engine/fork/same-failure.ts';
 import { createEngine } from '../../src/engine/index.ts';
 import { engineOf } from '../../src/engine/testing.ts';
-import { faultEndingCommands } from '../../src/hunt/healing.ts';
+import { faultEndingCommands } from '../../src/hunt/fault-repairs.ts';
 import type { RunRules } from '../../src/model/config.ts';
 import { VIOLATION_GRACE_US, type ForkExplanation } from '../../src/model/fork.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';

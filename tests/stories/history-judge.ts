@@ -1,5 +1,5 @@
 import { must } from '../../src/base/assert.ts';
-import { isDeepEqual } from '../../src/base/same.ts';
+import { isDeepEqual } from '../../src/base/deep-equal.ts';
 import { startRun } from '../../src/engine/run/start.ts';
 import { isStore, storeActor } from '../../src/engine/servers/stores.ts';
 import type { RunRules } from '../../src/model/config.ts';
@@ -10,7 +10,7 @@ import type {
   DifferenceWithRuleOn,
   RaceDiagramData,
   RaceStateId,
-} from '../../src/model/history.ts';
+} from '../../src/model/race-diagram.ts';
 import type { SimTime } from '../../src/model/time.ts';
 import type { TraceKind, TraceRecord } from '../../src/model/trace.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';

@@ -2,7 +2,7 @@ import { expect } from 'vitest';
 import { LEARNING_PATHS } from '../../src/scenario/library/path-runs.ts';
 import type { RuleSpec } from '../../src/scenario/rules/index.ts';
 import type { BrokenRuleResult } from '../../src/ui/breaking/run-both.ts';
-import { evidenceKindForViolation } from '../../src/ui/causes/receipt.ts';
+import { evidenceKindForViolation } from '../../src/ui/causes/evidence-query.ts';
 import { parseMarkup } from '../../src/ui/narration/markup.ts';
 import { violationClause as english } from '../../src/ui/strings/en/violation-clause.ts';
 import { violationClause as chinese } from '../../src/ui/strings/zh/page/violation-clause.ts';

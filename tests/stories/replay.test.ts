@@ -9,7 +9,7 @@ import { parseAction } from '../../src/scenario/actions/parse-action.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { CATALOGUE } from '../../src/scenario/library/catalogue.ts';
 import { rewindTargetOf } from '../../src/ui/base/playable.ts';
-import { captionsValidUntil } from '../../src/ui/narration/script.ts';
+import { captionsValidUntil } from '../../src/ui/narration/caption-validity.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { actionTargetRegion, defaultActionButtonVerbs } from '../../src/ui/narration/verbs.ts';
 import { GOLDEN_MS, readGolden, runDigestOf, THOROUGH } from '../goldens.ts';

@@ -14,7 +14,7 @@ import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { originalScenarioOf } from '../../src/scenario/library/original.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
 import { groupCommandsIntoEpisodes } from '../../src/ui/narration/episode.ts';
-import { traceNarrationStart } from '../../src/ui/narration/script.ts';
+import { traceNarrationStart } from '../../src/ui/narration/caption-validity.ts';
 import { narrateRun } from '../../src/ui/narration/testing.ts';
 
 const SCRIPTED = libraryList()

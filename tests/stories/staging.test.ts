@@ -9,8 +9,8 @@ import { CATALOGUE } from '../../src/scenario/library/catalogue.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { withStoryDiagramKept } from '../../src/scenario/library/subject-of.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
-import { actionButtonVerbsByPlace } from '../../src/ui/actions/take-verb.ts';
-import { chooseStoryViewContents } from '../../src/ui/state/composition.ts';
+import { actionButtonVerbsByPlace } from '../../src/ui/actions/action-button-verbs.ts';
+import { chooseStoryViewContents } from '../../src/ui/state/story-view-contents.ts';
 import { INITIAL_UI_STATE } from '../../src/ui/state/store.ts';
 import { pictureDataAt } from '../../src/ui/subjects/picture.ts';
 

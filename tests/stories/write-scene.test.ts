@@ -12,7 +12,7 @@ import {
 } from '../../src/ui/course/scene/scene.ts';
 import { runToEndWithoutRule } from '../../src/ui/course/scene/without-rule.ts';
 import { writeProgressAt } from '../../src/ui/course/scene/writes.ts';
-import { writeSlowMotion } from '../../src/ui/narration/slow-writes.ts';
+import { writeSlowMotion } from '../../src/ui/narration/slow-motion.ts';
 import { createLesson, timedLessonStopsOf } from '../../src/ui/state/lesson.ts';
 import { traceKindsFor } from '../../src/ui/subjects/trace-kinds.ts';
 import { fetchTraceRecords } from '../../src/ui/subjects/subject.ts';

@@ -2,7 +2,7 @@ import { InFlightMap } from '../../base/in-flight.ts';
 import { SHARED_EMPTY_LIST, appendedTo } from '../../base/lists.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { SharedCheckState } from './shared-state.ts';
-import { CopyOnWriteList } from './chunks.ts';
+import { CopyOnWriteList } from './copy-on-write.ts';
 
 /** A version of a key: the value that the key holds from `ts` on. */
 export interface AckedVersion {

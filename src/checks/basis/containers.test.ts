@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { Rng } from '../../base/rng.ts';
-import { CopyOnWriteList, CopyOnWriteNumbers, CopyOnWriteTriples } from './chunks.ts';
+import { CopyOnWriteList, CopyOnWriteNumbers, CopyOnWriteTriples } from './copy-on-write.ts';
 import { RangeMap } from './range-map.ts';
 import { RegionStateTable } from './region-state-table.ts';
-import { SameTermRanges } from './term-runs.ts';
+import { SameTermRanges } from './same-term-ranges.ts';
 
 describe('chunks', () => {
   it('keep clones apart, whichever side writes', () => {

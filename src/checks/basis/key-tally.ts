@@ -1,6 +1,6 @@
 import { haveSameItems } from '../../base/memo.ts';
 import { firstKeysSorted } from '../../model/verdict.ts';
-import { CopyOnWriteList } from './chunks.ts';
+import { CopyOnWriteList } from './copy-on-write.ts';
 import type { KeyIdTable } from './key-table.ts';
 
 /**

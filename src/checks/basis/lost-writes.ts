@@ -6,9 +6,9 @@ import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import { firstKeysSorted, formatFirstKeys } from '../../model/verdict.ts';
 import type { SharedCheckState } from './shared-state.ts';
-import { CopyOnWriteNumbers, CopyOnWriteTriples } from './chunks.ts';
-import type { TxnProposal } from './effective-txns.ts';
-import type { WriteProposal } from './effective-writes.ts';
+import { CopyOnWriteNumbers, CopyOnWriteTriples } from './copy-on-write.ts';
+import type { TxnProposal } from './applied-txns.ts';
+import type { WriteProposal } from './applied-writes.ts';
 import type { RegionColumn } from './region-state-table.ts';
 
 /** The position of an entry in a Region's Raft log. */

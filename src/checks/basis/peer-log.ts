@@ -1,6 +1,6 @@
 import type { TraceRecord } from '../../model/trace.ts';
 import type { PeerColumn, RegionStateTable } from './region-state-table.ts';
-import { SameTermRanges } from './term-runs.ts';
+import { SameTermRanges } from './same-term-ranges.ts';
 
 /**
  * One peer's Raft log in memory, as reconstructed from the trace. Appends reach the disk in order, so a crash leaves a prefix of this log,

@@ -5,7 +5,7 @@ import { resolvedTsProgressCheck } from './resolved-ts-progress.ts';
 import { resolvedTsQuorumCheck } from './resolved-ts-quorum.ts';
 import { sinkOrderCheck } from './sink-order.ts';
 import { sinkMemoryQuotaCheck } from './sink-memory.ts';
-import { scanStreamBoundaryCheck } from './snapshot-cut.ts';
+import { scanStreamBoundaryCheck } from './scan-stream-boundary.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 
 /** Builds a trace of Region 1 on store 1, with one write before and two after the snapshot of request 11. */

@@ -22,9 +22,9 @@ import type {
   ReportViolation,
 } from '../check.ts';
 import { CheckBase, keyComparisonOf } from '../check.ts';
-import type { ForfeitedGuarantees } from '../basis/forfeits.ts';
-import { CopyOnWriteNumbers } from '../basis/chunks.ts';
-import type { AppliedWriteTracker, WriteProposal } from '../basis/effective-writes.ts';
+import type { ForfeitedGuarantees } from '../basis/forfeited-guarantees.ts';
+import { CopyOnWriteNumbers } from '../basis/copy-on-write.ts';
+import type { AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
 import type { KeyIdTable } from '../basis/key-table.ts';
 import { KeyStatusTally } from '../basis/key-tally.ts';
 import { TtlVersions } from '../basis/ttl-versions.ts';

@@ -7,12 +7,12 @@ import type { SyncpointPair } from '../../model/recovery.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { minTs, TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { CausingCommand } from '../../model/verdict.ts';
-import type { ForfeitedGuarantees } from '../basis/forfeits.ts';
+import type { ForfeitedGuarantees } from '../basis/forfeited-guarantees.ts';
 import type { SharedCheckState, PlannedChangefeed } from '../basis/shared-state.ts';
 import { changefeedCoversChange } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase, NoopCheck } from '../check.ts';
-import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/effective-writes.ts';
+import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
 import type { KeyIdTable } from '../basis/key-table.ts';
 import type { ReplicatedTables } from '../basis/replicated-tables.ts';
 

@@ -7,7 +7,7 @@ import type { PlannedChangefeed, SharedCheckState } from '../basis/shared-state.
 import { isChangefeedRemoval } from '../basis/changefeed-scopes.ts';
 import { CheckBase, NoopCheck } from '../check.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
-import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/effective-writes.ts';
+import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
 import type { ReplicatedTables } from '../basis/replicated-tables.ts';
 
 const INFO = {

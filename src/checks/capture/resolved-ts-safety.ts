@@ -10,7 +10,7 @@ import type { SubscriptionState } from '../../model/words/violations/capture.ts'
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/effective-writes.ts';
+import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
 import { RangeMap } from '../basis/range-map.ts';
 
 const INFO = {

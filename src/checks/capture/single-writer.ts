@@ -3,7 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { AppliedWriteTracker, WriteProposal } from '../basis/effective-writes.ts';
+import type { AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
 
 const INFO = {
   id: 'single-writer',

@@ -10,9 +10,9 @@ import type { Ts } from '../../model/ts.ts';
 import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import { firstKeysSorted, formatFirstKeys } from '../../model/verdict.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
-import type { ForfeitedGuarantees } from '../basis/forfeits.ts';
-import { sinkTargetOf } from '../basis/forfeits.ts';
-import { CopyOnWriteNumbers } from '../basis/chunks.ts';
+import type { ForfeitedGuarantees } from '../basis/forfeited-guarantees.ts';
+import { sinkTargetOf } from '../basis/forfeited-guarantees.ts';
+import { CopyOnWriteNumbers } from '../basis/copy-on-write.ts';
 import type { KeyIdTable } from '../basis/key-table.ts';
 import { KeyStatusTally } from '../basis/key-tally.ts';
 import type { ReplicatedTables } from '../basis/replicated-tables.ts';
@@ -26,7 +26,7 @@ import type {
   TargetComparison,
 } from '../check.ts';
 import { CheckBase, keyComparisonOf } from '../check.ts';
-import type { AppliedWriteTracker, WriteProposal } from '../basis/effective-writes.ts';
+import type { AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
 
 const INFO = {
   id: 'target-completeness',

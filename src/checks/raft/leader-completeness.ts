@@ -5,7 +5,7 @@ import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../ch
 import { CheckBase } from '../check.ts';
 import { PeerLogs } from '../basis/peer-log.ts';
 import type { PeerColumn, RegionColumn } from '../basis/region-state-table.ts';
-import type { SameTermRange, SameTermRanges } from '../basis/term-runs.ts';
+import type { SameTermRange, SameTermRanges } from '../basis/same-term-ranges.ts';
 
 const INFO = {
   id: 'leader-completeness',

@@ -4,7 +4,7 @@ import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation, Violation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { CopyOnWriteTriples } from '../basis/chunks.ts';
+import { CopyOnWriteTriples } from '../basis/copy-on-write.ts';
 import { PeerLogs } from '../basis/peer-log.ts';
 import type { RegionColumn } from '../basis/region-state-table.ts';
 

@@ -4,7 +4,7 @@ import type { SharedCheckState } from '../basis/shared-state.ts';
 import { shortValue, shortValuePair } from '../basis/short-value.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/effective-writes.ts';
+import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
 import type { KeyIdTable } from '../basis/key-table.ts';
 
 const INFO = {

@@ -8,7 +8,7 @@ import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { shortValue, shortValuePair } from '../basis/short-value.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { CopyOnWriteList } from '../basis/chunks.ts';
+import { CopyOnWriteList } from '../basis/copy-on-write.ts';
 import type { KeyIdTable } from '../basis/key-table.ts';
 import { TtlVersions } from '../basis/ttl-versions.ts';
 import type { RegisterOperation, RegisterAnswer, RegisterState } from './register.ts';

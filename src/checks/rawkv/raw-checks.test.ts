@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Ts } from '../../model/ts.ts';
 import { casChainCheck } from './cas-chain.ts';
-import { memoryLockCheck } from './key-guard.ts';
+import { memoryLockCheck } from './memory-lock.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 import { versionUniquenessCheck } from './version-uniqueness.ts';
 

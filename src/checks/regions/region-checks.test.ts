@@ -5,7 +5,7 @@ import type { Ts } from '../../model/ts.ts';
 import { commitOrderCheck } from '../raft/commit-order.ts';
 import { epochArithmeticCheck } from './epoch-arithmetic.ts';
 import { SharedCheckState } from '../basis/shared-state.ts';
-import { leaderStabilityCheck } from '../raft/leader-calm.ts';
+import { leaderStabilityCheck } from '../raft/leader-stability.ts';
 import { mergeCompletenessCheck } from './merge-completeness.ts';
 import { mergeRollbackCheck } from './merge-rollback.ts';
 import { splitKeysCheck } from './split-keys.ts';

@@ -8,7 +8,7 @@ import { formatFirstKeys } from '../../model/verdict.ts';
 import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { TargetBacklog } from '../check.ts';
-import { sinkTargetOf } from '../basis/forfeits.ts';
+import { sinkTargetOf } from '../basis/forfeited-guarantees.ts';
 
 /** The id, columns and indexes of each table, by table name. */
 type Tables = ReadonlyMap<string, readonly string[]>;

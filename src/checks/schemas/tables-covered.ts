@@ -7,14 +7,14 @@ import type { Ts } from '../../model/ts.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, ReportViolation } from '../check.ts';
-import { CopyOnWriteNumbers } from '../basis/chunks.ts';
+import { CopyOnWriteNumbers } from '../basis/copy-on-write.ts';
 import { KeyStatusTally } from '../basis/key-tally.ts';
 import {
   countWriteToExcludedTable,
   tableLeftChangefeedCaveats,
   tableAddedLateCaveats,
   nameConflictCaveats,
-} from './left-out.ts';
+} from './table-caveats.ts';
 import {
   CHANGEFEED_EVENT_KINDS,
   SCHEMA_CHECK_PRECONDITION,

@@ -1,8 +1,8 @@
 import type { CheckSpec } from '../check.ts';
 import { barrierAlignmentCheck } from './alignment.ts';
-import { viewQueryResultCheck } from './answer.ts';
+import { viewQueryResultCheck } from './query-result.ts';
 import { viewContentCheck } from './content.ts';
-import { newViewReadsCommittedCheck } from './created-below.ts';
+import { newViewReadsCommittedCheck } from './new-view-reads.ts';
 import { streamEpochOrderCheck } from './epoch-order.ts';
 import { failureIsolationCheck } from './isolation.ts';
 import { viewLogKeptCheck } from './log-kept.ts';

@@ -4,7 +4,7 @@ import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { AppliedWriteTracker } from '../basis/effective-writes.ts';
+import { AppliedWriteTracker } from '../basis/applied-writes.ts';
 import type { UpstreamRowHistory } from './oracle.ts';
 
 export const CHECKPOINT_DESIGN_CITATION = 'risingwave: docs/dev/src/design/checkpoint.md';

@@ -6,7 +6,7 @@ import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { scopeCoversChange } from '../basis/changefeed-scopes.ts';
 import type { ChangefeedScopes } from '../basis/changefeed-scopes.ts';
-import type { ForfeitedGuarantees } from '../basis/forfeits.ts';
+import type { ForfeitedGuarantees } from '../basis/forfeited-guarantees.ts';
 import type { ReplicatedTables } from '../basis/replicated-tables.ts';
 
 /** What the check of target contents knows of a changefeed, for as long as it writes to one target. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Ts } from '../../model/ts.ts';
-import type { WriteProposal } from '../basis/effective-writes.ts';
+import type { WriteProposal } from '../basis/applied-writes.ts';
 import { KeyIdTable } from '../basis/key-table.ts';
 import { VersionHistory } from './history.ts';
 

@@ -4,8 +4,8 @@ import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { CopyOnWriteNumbers } from '../basis/chunks.ts';
-import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/effective-writes.ts';
+import { CopyOnWriteNumbers } from '../basis/copy-on-write.ts';
+import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
 import type { KeyIdTable } from '../basis/key-table.ts';
 
 const INFO = {

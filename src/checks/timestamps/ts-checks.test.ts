@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { LOGICAL_PER_TICK } from '../../model/ts.ts';
-import { storeTimestampOrderCheck } from './provider-order.ts';
-import { leaderClockAheadCheck } from './region-max-ts.ts';
+import { storeTimestampOrderCheck } from './store-timestamp-order.ts';
+import { leaderClockAheadCheck } from './leader-clock-ahead.ts';
 import { stampedUnderLeadershipCheck } from './stamped-under-leadership.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 import { tsoMonotonicCheck } from './tso-monotonic.ts';

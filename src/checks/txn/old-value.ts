@@ -3,8 +3,8 @@ import type { EventOf } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import { shortValuePair } from '../basis/short-value.ts';
-import type { AppliedTxnTracker } from '../basis/effective-txns.ts';
-import type { FirstApplyOfWrite } from '../basis/effective-writes.ts';
+import type { AppliedTxnTracker } from '../basis/applied-txns.ts';
+import type { FirstApplyOfWrite } from '../basis/applied-writes.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 

@@ -10,7 +10,7 @@ import type { SharedCheckState } from '../basis/shared-state.ts';
 import { shortValuePair } from '../basis/short-value.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { AppliedTxnTracker } from '../basis/effective-txns.ts';
+import type { AppliedTxnTracker } from '../basis/applied-txns.ts';
 
 const INFO = {
   id: 'snapshot-isolation',

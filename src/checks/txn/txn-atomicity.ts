@@ -9,8 +9,8 @@ import type { Ts } from '../../model/ts.ts';
 import type { SharedCheckState } from '../basis/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { AppliedTxnTracker, TxnProposal } from '../basis/effective-txns.ts';
-import type { FirstApplyOfWrite } from '../basis/effective-writes.ts';
+import type { AppliedTxnTracker, TxnProposal } from '../basis/applied-txns.ts';
+import type { FirstApplyOfWrite } from '../basis/applied-writes.ts';
 import type { ReplicatedTables } from '../basis/replicated-tables.ts';
 
 const INFO = {

@@ -2,7 +2,7 @@ import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { Report } from '../../model/report.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { didYouMean } from '../../scenario/nearest.ts';
+import { didYouMean } from '../../scenario/nearest-spelling.ts';
 import type { Args, Flag, HelpText } from '../args.ts';
 import { benchBlameAccuracy } from './blame.ts';
 import type { CliCommand } from '../command.ts';

@@ -1,7 +1,7 @@
 import { must } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { createEngine, differencesBetweenRuns } from '../../engine/index.ts';
 import type { Effect } from '../../model/outcome.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';

@@ -3,7 +3,7 @@ import { fail, ok } from '../../base/result.ts';
 import { linkBaseUrl } from '../../headless/link-base.ts';
 import type { HuntPlan, HuntState } from '../../hunt/index.ts';
 import { hunt } from '../../hunt/index.ts';
-import { didYouMean } from '../../scenario/nearest.ts';
+import { didYouMean } from '../../scenario/nearest-spelling.ts';
 import { RULES } from '../../scenario/rules/index.ts';
 import type { Args } from '../args.ts';
 import { huntReport } from '../hunt/report.ts';

@@ -1,6 +1,6 @@
 import process from 'node:process';
 import { AssertionError, must } from '../../base/assert.ts';
-import { randomSyntheticCluster, pdCtlRegionOutput, pdCtlStoreOutput } from '../../dump/compose.ts';
+import { randomSyntheticCluster, pdCtlRegionOutput, pdCtlStoreOutput } from '../../dump/synthetic-cluster.ts';
 import { scenarioOfImportedCluster } from '../../dump/document/index.ts';
 import { importCluster } from '../../dump/cluster.ts';
 import type { ImportedCluster } from '../../dump/cluster.ts';

@@ -1,5 +1,5 @@
 import { importCluster } from '../../dump/cluster.ts';
-import { pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from '../../dump/compose.ts';
+import { pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from '../../dump/synthetic-cluster.ts';
 import { scenarioOfImportedCluster } from '../../dump/document/index.ts';
 import { parsePastedText } from '../../dump/read/text.ts';
 import { parsePlanOption } from '../../headless/inspect.ts';

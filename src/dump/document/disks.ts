@@ -2,7 +2,7 @@ import type { DiskSpec } from '../../model/placement/store-spec.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { clusterUsageOf } from '../plan/disks.ts';
-import { type RegionGroup, sumRegionGroupsByStore } from './reduce.ts';
+import { type RegionGroup, sumRegionGroupsByStore } from './region-groups.ts';
 
 export interface SimulatedDisks {
   /**

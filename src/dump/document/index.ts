@@ -9,19 +9,19 @@ import { withoutFalse } from '../questions/fact.ts';
 import type { ConditionalList, Outage } from '../questions/fact.ts';
 import { zoneOfPdMember } from '../questions/loss-members.ts';
 import { sortedUnique, idsOf, sum } from '../lists.ts';
-import type { Store } from '../read/reading.ts';
+import type { Store } from '../read/parsed-text.ts';
 import { hasMajority, unresponsiveStoresOf } from '../voting.ts';
 import { englishSentences } from '../words/index.ts';
 import type { Sentence, SentenceCatalogue } from '../words/index.ts';
-import { importedRunCaptions } from './beats.ts';
+import { importedRunCaptions } from './captions.ts';
 import { anonymizedKeys, readableKeys } from './boundaries.ts';
 import { systemConfigOfCluster, FIRST_PD_ROUND_US } from './config.ts';
 import { simulatedDisksOf } from './disks.ts';
 import type { SimulatedDisks } from './disks.ts';
 import { scenarioPlacementRules } from './placement.ts';
-import { regionGroupMib, groupRegions } from './reduce.ts';
-import type { RegionGroup } from './reduce.ts';
-import { planSimulationSettings } from './rehearsal.ts';
+import { regionGroupMib, groupRegions } from './region-groups.ts';
+import type { RegionGroup } from './region-groups.ts';
+import { planSimulationSettings } from './simulation-settings.ts';
 import { scaledStoreLimits, storeLimitOverrides } from './store-limits.ts';
 
 export interface SimulationOptions {

@@ -5,8 +5,8 @@ import type { PlacementSpec } from '../../scenario/document/document.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { labelledStore } from '../fit.ts';
 import { unique } from '../lists.ts';
-import { assumedPlacementRules } from '../simulated-rules.ts';
-import type { RegionGroup } from './reduce.ts';
+import { assumedPlacementRules } from '../assumed-rules.ts';
+import type { RegionGroup } from './region-groups.ts';
 
 /** Label names so common that they reveal nothing about the cluster's owner, and need no anonymizing. */
 const COMMON_LABELS = ['region', 'dc', 'rack', 'host', 'disk', 'engine', 'exclusive'];

@@ -4,8 +4,8 @@ import { isStoreDown } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { commonest, sum } from '../lists.ts';
 import { storeLimitCostOfMove, LIFTED_STORE_LIMIT, storeLimitCostOfRemoval } from '../store-limit.ts';
-import { regionGroupMib, sumRegionGroupsByStore } from './reduce.ts';
-import type { RegionGroup } from './reduce.ts';
+import { regionGroupMib, sumRegionGroupsByStore } from './region-groups.ts';
+import type { RegionGroup } from './region-groups.ts';
 
 /** The store limits of a run, in replicas per minute. */
 export interface RunStoreLimits {

@@ -1,10 +1,10 @@
 import { missingZonesNote } from '../cluster.ts';
 import { idsOf, sum } from '../lists.ts';
 import type { ConditionalList } from '../questions/fact.ts';
-import { areLocationLabelsKnown } from '../simulated-rules.ts';
+import { areLocationLabelsKnown } from '../assumed-rules.ts';
 import { replicaHealthOf } from '../voting.ts';
 import type { Sentence } from '../words/index.ts';
-import { defaultRegionMib } from './changed.ts';
+import { defaultRegionMib } from './cluster-after-commands.ts';
 import type { ClusterChangePlan } from './index.ts';
 
 /** Returns a sentence for each thing that a plan assumes because the pasted texts do not say. */

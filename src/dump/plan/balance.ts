@@ -1,7 +1,7 @@
 import type { Rng } from '../../base/rng.ts';
 import { areAllRulesSatisfied, mayReplaceReplica } from '../../model/placement/fit.ts';
 import { sum } from '../lists.ts';
-import { BalancingRateTracker } from './clock.ts';
+import { BalancingRateTracker } from './balancing-rate.ts';
 import {
   type PlannedReplica,
   hasPlannedLeader,

@@ -1,7 +1,7 @@
 import type { Disk } from '../../model/placement/score.ts';
 import { type ImportedCluster, isTiflash, replicaStoresOf, zoneOfStore } from '../cluster.ts';
 import { addCount, sortedUnique, maxBy, sum } from '../lists.ts';
-import { diskOfStore } from '../room.ts';
+import { diskOfStore } from '../store-space.ts';
 
 /** The data on one store. Size and count are summed from the list of Regions, because the store's own counts may be from another moment. */
 export interface StoreUsage {

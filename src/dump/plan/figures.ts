@@ -4,7 +4,7 @@ import { idsOf, sum } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
 import type { ClusterChange } from './change.ts';
 import { type ReplicaLayout, type PlannedRegion, type MoveReason, zonesNeededForMajority } from './layout.ts';
-import { isRegionMisplaced, whyRegionIsStuck } from './obstacle.ts';
+import { isRegionMisplaced, whyRegionIsStuck } from './stuck-regions.ts';
 import { type MinDuration, minMoveDuration, NO_MIN_DURATION } from './duration.ts';
 import { restartRisks, type RestartRisks } from './restart.ts';
 

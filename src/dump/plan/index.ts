@@ -8,13 +8,13 @@ import { idsOf } from '../lists.ts';
 import type { Sentence } from '../words/index.ts';
 import { balanceReplicas } from './balance.ts';
 import { parseChange } from './change.ts';
-import { clusterAfterCommands } from './changed.ts';
+import { clusterAfterCommands } from './cluster-after-commands.ts';
 import { type ClusterUsage, clusterUsageOf } from './disks.ts';
 import { type PlanFigures, planFiguresOf, minChangeDuration, type PlanInputs } from './figures.ts';
 import type { MinDuration } from './duration.ts';
 import { type RefusedRemoval, removalsRefusedByPd } from './refusal.ts';
 import { repairRegionPlacement } from './repair.ts';
-import { initialLayout } from './start.ts';
+import { initialLayout } from './initial-layout.ts';
 import { isEveryStoreUp, lacksManyLeaders } from '../unreported.ts';
 
 /**

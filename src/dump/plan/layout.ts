@@ -2,7 +2,7 @@ import { must } from '../../base/assert.ts';
 import { fitRegion, type RegionFit, type Replica } from '../../model/placement/fit.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
 import { addCount, unique } from '../lists.ts';
-import type { Region } from '../read/reading.ts';
+import type { Region } from '../read/parsed-text.ts';
 import { storeLimitCostOfMove } from '../store-limit.ts';
 import { isMajority } from '../voting.ts';
 import type { PlannedStore } from './planned-store.ts';

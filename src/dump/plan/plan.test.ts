@@ -6,7 +6,7 @@ import {
   encodedTidbRowKey,
   type SyntheticCluster,
   pdCtlStoreOutput,
-} from '../compose.ts';
+} from '../synthetic-cluster.ts';
 import { scenarioOfImportedCluster } from '../document/index.ts';
 import { clusterFromTexts } from '../testing.ts';
 import { englishSentences } from '../words/index.ts';

@@ -2,7 +2,7 @@ import { isSpecialUseStore, type Labelled, type Labels } from '../../model/place
 import { type Disk, regionScore, type ScoredStore } from '../../model/placement/score.ts';
 import { type ImportedCluster, isStoreDead, isStoreDown, zoneOfStore } from '../cluster.ts';
 import { labelledStore } from '../fit.ts';
-import { isLowOnSpace, mayReceiveReplicas } from '../room.ts';
+import { isLowOnSpace, mayReceiveReplicas } from '../store-space.ts';
 import type { ImportedSettings } from '../settings.ts';
 import { storeLimitCostOfMove, LIFTED_STORE_LIMIT, storeLimitCostOfRemoval } from '../store-limit.ts';
 import { diskWithDataSize, type StoreUsage } from './disks.ts';

@@ -7,7 +7,7 @@ import {
   type SyntheticCluster,
   type SyntheticStore,
   pdCtlStoreOutput,
-} from '../compose.ts';
+} from '../synthetic-cluster.ts';
 import { sum } from '../lists.ts';
 
 /**

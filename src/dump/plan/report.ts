@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { MIB } from '../../model/settings/setting.ts';
 import type { PlanFigures } from './figures.ts';
 import type { ClusterChangePlan } from './index.ts';

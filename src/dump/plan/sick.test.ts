@@ -5,7 +5,7 @@ import {
   encodedTidbRowKey,
   type SyntheticCluster,
   type SyntheticStore,
-} from '../compose.ts';
+} from '../synthetic-cluster.ts';
 import { scenarioOfImportedCluster } from '../document/index.ts';
 import { diagnoseCluster } from '../questions/index.ts';
 import { MINUTE } from '../time.ts';

@@ -1,5 +1,10 @@
 import { formatStatement } from '../../model/words/statement.ts';
-import { pdCtlOutput, pdCtlRegionOutput, type SyntheticCluster, pdCtlStoreOutput } from '../compose.ts';
+import {
+  pdCtlOutput,
+  pdCtlRegionOutput,
+  type SyntheticCluster,
+  pdCtlStoreOutput,
+} from '../synthetic-cluster.ts';
 import { clusterFromTexts } from '../testing.ts';
 import { englishSentences } from '../words/index.ts';
 import { planFacts } from './facts.ts';

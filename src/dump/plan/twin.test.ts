@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Rng } from '../../base/rng.ts';
-import { type SyntheticRegion, encodedTidbRowKey, type SyntheticCluster } from '../compose.ts';
+import { type SyntheticRegion, encodedTidbRowKey, type SyntheticCluster } from '../synthetic-cluster.ts';
 import { diagnoseCluster } from '../questions/index.ts';
 import { configShowText, planForTest } from './testing.ts';
 

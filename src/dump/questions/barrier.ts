@@ -1,6 +1,6 @@
 import type { ImportedCluster } from '../cluster.ts';
 import { sortedUnique, idsOf, unique } from '../lists.ts';
-import type { StreamActor } from '../read/reading.ts';
+import type { StreamActor } from '../read/parsed-text.ts';
 import type { Sentence } from '../words/index.ts';
 import { makeFact } from './fact.ts';
 import type { ClusterFact } from './fact.ts';

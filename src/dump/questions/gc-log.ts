@@ -1,7 +1,7 @@
 import { logLinesOf, newestLogLines } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { maxBy } from '../lists.ts';
-import type { LogLine } from '../read/reading.ts';
+import type { LogLine } from '../read/parsed-text.ts';
 import { MINUTE, parseTimeMs, tsoPhysicalMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
 import { adjustFactForLogAge, adjustFactForCheckpoints } from './log-age.ts';

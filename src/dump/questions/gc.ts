@@ -1,7 +1,7 @@
 import { logLinesOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { compareText, groupBy } from '../lists.ts';
-import type { Changefeed, LogLine } from '../read/reading.ts';
+import type { Changefeed, LogLine } from '../read/parsed-text.ts';
 import { DAY, MINUTE, plausibleTimeOrNull, SECOND, tsoPhysicalMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
 import { makeFact, withoutFalse } from './fact.ts';

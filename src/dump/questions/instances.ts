@@ -2,7 +2,7 @@ import { isStoreDead } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { isAtServerAddress } from '../join.ts';
 import { maxByPerKey, groupBy, idsOf } from '../lists.ts';
-import type { TiupInstance, Store } from '../read/reading.ts';
+import type { TiupInstance, Store } from '../read/parsed-text.ts';
 import { makeFact } from './fact.ts';
 import type { ClusterFact } from './fact.ts';
 

@@ -1,5 +1,5 @@
 import { describeKey } from '../keys.ts';
-import type { LogLine } from '../read/reading.ts';
+import type { LogLine } from '../read/parsed-text.ts';
 import { tsoPhysicalMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
 import type { ConditionalList } from './fact.ts';

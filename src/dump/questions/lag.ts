@@ -2,7 +2,7 @@ import { logLinesByRegion, logLinesOf, newestLogLines } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { decodeHexKey, parseTableKey } from '../keys.ts';
 import { maxByPerKey, maxBy } from '../lists.ts';
-import type { Changefeed, LogLine } from '../read/reading.ts';
+import type { Changefeed, LogLine } from '../read/parsed-text.ts';
 import { tsoAgeMs, parseDurationMs, tsoPhysicalMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
 import { adjustFactForLogAge, adjustFactForCheckpoints } from './log-age.ts';

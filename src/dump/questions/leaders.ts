@@ -4,7 +4,7 @@ import { runsScheduler, zoneOfStore } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { labelledStore, distinctPlacementRuleSets } from '../fit.ts';
 import { groupBy, maxBy, idsOf, filterByNonNullFields, sum, unique } from '../lists.ts';
-import type { Store } from '../read/reading.ts';
+import type { Store } from '../read/parsed-text.ts';
 import { MINUTE } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
 import { makeFact, withoutFalse } from './fact.ts';

@@ -1,5 +1,5 @@
 import type { ImportedCluster } from '../cluster.ts';
-import type { LogLine } from '../read/reading.ts';
+import type { LogLine } from '../read/parsed-text.ts';
 import { MINUTE, tsoPhysicalMs } from '../time.ts';
 import type { ClusterFact } from './fact.ts';
 

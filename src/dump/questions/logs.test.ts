@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { pdCtlOutput } from '../compose.ts';
+import { pdCtlOutput } from '../synthetic-cluster.ts';
 import { scenarioOfImportedCluster } from '../document/index.ts';
 import { examplePdCtlOutput } from '../example.ts';
 import { findingsText, clusterFromTexts, logLine, safePointText, tsoSecondsAgo } from '../testing.ts';

@@ -3,7 +3,7 @@ import { isStoreDead } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { distinctPlacementRuleSets } from '../fit.ts';
 import { idsOf, sum, unique } from '../lists.ts';
-import type { Store } from '../read/reading.ts';
+import type { Store } from '../read/parsed-text.ts';
 import type { Sentence } from '../words/index.ts';
 import { makeFact } from './fact.ts';
 import type { ClusterFact } from './fact.ts';

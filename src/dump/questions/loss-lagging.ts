@@ -1,7 +1,7 @@
 import type { ImportedCluster } from '../cluster.ts';
 import { hostOfAddress } from '../join.ts';
 import { sortedUnique, idsOf } from '../lists.ts';
-import type { Region } from '../read/reading.ts';
+import type { Region } from '../read/parsed-text.ts';
 import { storesNeededToCommit, votersOf, needsLaggingReplica } from '../voting.ts';
 import { makeFact } from './fact.ts';
 import type { ClusterFact } from './fact.ts';

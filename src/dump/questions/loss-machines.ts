@@ -1,7 +1,7 @@
 import type { ImportedCluster } from '../cluster.ts';
 import { hostOfAddress } from '../join.ts';
 import { groupBy, idsOf, unique } from '../lists.ts';
-import type { Region, Store } from '../read/reading.ts';
+import type { Region, Store } from '../read/parsed-text.ts';
 import type { Sentence } from '../words/index.ts';
 import { makeFact } from './fact.ts';
 import type { ClusterFact, ConditionalList } from './fact.ts';

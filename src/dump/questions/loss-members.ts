@@ -2,7 +2,7 @@ import { zoneOfStore } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { hostOfAddress } from '../join.ts';
 import { groupBy, idsOf } from '../lists.ts';
-import type { ServerKnownByAddress } from '../read/reading.ts';
+import type { ServerKnownByAddress } from '../read/parsed-text.ts';
 import type { Sentence } from '../words/index.ts';
 import { makeFact } from './fact.ts';
 import type { ClusterFact, ConditionalList } from './fact.ts';

@@ -1,10 +1,10 @@
 import { isStoreDead } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { addCount, sortedUnique, idsOf } from '../lists.ts';
-import type { Region } from '../read/reading.ts';
+import type { Region } from '../read/parsed-text.ts';
 import { makeFact, withoutFalse } from './fact.ts';
 import type { ClusterFact, ConditionalList } from './fact.ts';
-import { DESCRIBED_REGIONS_MAX } from './listed.ts';
+import { DESCRIBED_REGIONS_MAX } from './partial-lists.ts';
 import { estimatedStoreLossFacts } from './loss-bounds.ts';
 import { adjustForLaggingPeers } from './loss-lagging.ts';
 import { machineLossFacts } from './loss-machines.ts';

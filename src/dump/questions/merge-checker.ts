@@ -6,7 +6,7 @@ import type { ImportedCluster } from '../cluster.ts';
 import { placementRuleFitter } from '../fit.ts';
 import { decodeHexKey, parseTableKey, tableOfEncodedKey } from '../keys.ts';
 import { maxBy, idsOf } from '../lists.ts';
-import type { Region } from '../read/reading.ts';
+import type { Region } from '../read/parsed-text.ts';
 import { KEYS_PER_MIB } from '../settings.ts';
 import type { ImportedSettings } from '../settings.ts';
 import { unresponsiveStoresOf } from '../voting.ts';

@@ -1,7 +1,7 @@
 import { logLinesByRegion } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { groupBy, idsOf } from '../lists.ts';
-import type { Region } from '../read/reading.ts';
+import type { Region } from '../read/parsed-text.ts';
 import type { Sentence } from '../words/index.ts';
 import { adjustFactForLogAge } from './log-age.ts';
 import { makeFact } from './fact.ts';

@@ -6,9 +6,9 @@ import { isStoreDead, isTiflash, replicaStoresOf } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { placementRuleFitter, labelledStore, distinctPlacementRuleSets, tiflashRule } from '../fit.ts';
 import { sortedUnique, groupBy, idsOf, sum, unique } from '../lists.ts';
-import type { Region, Store } from '../read/reading.ts';
+import type { Region, Store } from '../read/parsed-text.ts';
 import { storeLimitCostOfMove, minMoveMsUnderStoreLimits } from '../store-limit.ts';
-import { isStoreFull, mayReceiveReplicas } from '../room.ts';
+import { isStoreFull, mayReceiveReplicas } from '../store-space.ts';
 
 /** Works out where the replicas of an Offline store can go, and how fast. */
 

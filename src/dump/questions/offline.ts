@@ -3,7 +3,7 @@ import { missingRulesWarning, MOVING_REGIONS_SHARE } from '../missing-rules.ts';
 import { isStoreDead, isStoreDown, isTiflash, replicaStoresOf, zoneOfStore } from '../cluster.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { maxBy, idsOf, filterByNonNullFields, sum } from '../lists.ts';
-import type { Region, Store } from '../read/reading.ts';
+import type { Region, Store } from '../read/parsed-text.ts';
 import { MINUTE } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
 import {
@@ -23,7 +23,7 @@ import {
 import type { ReplicaMove } from './offline-targets.ts';
 import { hasMajority, isRegionServing } from '../voting.ts';
 import { settingThatBlocksRepair } from '../settings.ts';
-import { mayReceiveReplicas } from '../room.ts';
+import { mayReceiveReplicas } from '../store-space.ts';
 
 /** Returns a fact on why each Offline store is still Offline. PD makes a store a tombstone only when its last replica has left. */
 export function offlineStoreFacts(imported: ImportedCluster): ClusterFact[] {

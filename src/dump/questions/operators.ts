@@ -1,6 +1,6 @@
 import type { ImportedCluster } from '../cluster.ts';
 import { sortedUnique, maxByPerKey, groupBy, maxBy, unique } from '../lists.ts';
-import type { PdOperator } from '../read/reading.ts';
+import type { PdOperator } from '../read/parsed-text.ts';
 import { adjustFactForLogAge } from './log-age.ts';
 import { makeFact } from './fact.ts';
 import type { ClusterFact, ConditionalList } from './fact.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { pdCtlOutput, pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from '../compose.ts';
-import type { SyntheticRegion, SyntheticStore } from '../compose.ts';
+import { pdCtlOutput, pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from '../synthetic-cluster.ts';
+import type { SyntheticRegion, SyntheticStore } from '../synthetic-cluster.ts';
 import { scenarioOfImportedCluster } from '../document/index.ts';
 import { findingsText, clusterFromTexts } from '../testing.ts';
 

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decodeText } from '../../base/text.ts';
-import { pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from '../compose.ts';
+import { pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from '../synthetic-cluster.ts';
 import { diagnoseCluster } from '../questions/index.ts';
 import { findingsText, clusterFromTexts } from '../testing.ts';
 

@@ -3,8 +3,8 @@ import { asJsonFields, JsonReader, asJsonText } from './json.ts';
 import type { JsonFields, Json } from './json.ts';
 import { parseLocalizedNumber, unambiguousDecimalMark } from './numerals.ts';
 import type { DecimalMark } from './numerals.ts';
-import { reportBadCell, STORE_STATES } from './reading.ts';
-import type { CellFormat, CellLocation, ParsedText } from './reading.ts';
+import { reportBadCell, STORE_STATES } from './parsed-text.ts';
+import type { CellFormat, CellLocation, ParsedText } from './parsed-text.ts';
 
 /** Validates and converts table cells and JSON fields before they are used, so that none is misread or dropped silently. */
 

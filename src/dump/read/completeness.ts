@@ -1,4 +1,4 @@
-import type { ListCompleteness } from './reading.ts';
+import type { ListCompleteness } from './parsed-text.ts';
 
 /** Infers from the command above a list whether the list is complete. */
 

@@ -1,6 +1,6 @@
 import { parseTableCellsInPlace } from './cells.ts';
 import type { JsonFields } from './json.ts';
-import type { CellFormat, ParsedText } from './reading.ts';
+import type { CellFormat, ParsedText } from './parsed-text.ts';
 
 /** The PD settings whose values are validated when they are read, by the format of those values. */
 const SETTINGS: readonly (readonly [CellFormat, RegExp])[] = [

@@ -5,8 +5,8 @@ import type { JsonFields, Json } from './json.ts';
 import { readJsonLog, readLogLine } from './logs.ts';
 import { readOperator } from './operators.ts';
 import { readPlacement } from './placement.ts';
-import { reportParseProblem, reportBadEntry, reportBadCell } from './reading.ts';
-import type { ParsedText } from './reading.ts';
+import { reportParseProblem, reportBadEntry, reportBadCell } from './parsed-text.ts';
+import type { ParsedText } from './parsed-text.ts';
 import { readRegion } from './regions.ts';
 import { readStores } from './stores.ts';
 

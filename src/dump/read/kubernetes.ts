@@ -1,8 +1,8 @@
 import { unique } from '../lists.ts';
 import { asJsonFields, asJsonArray, asNonNegativeNumber, asJsonText } from './json.ts';
 import type { JsonFields, Json } from './json.ts';
-import { reportBadEntry } from './reading.ts';
-import type { ParsedText, ServerKnownByAddress } from './reading.ts';
+import { reportBadEntry } from './parsed-text.ts';
+import type { ParsedText, ServerKnownByAddress } from './parsed-text.ts';
 import { pdMemberOf, serverAtAddress } from './servers.ts';
 import { storeJsonOfRow, readStores } from './stores.ts';
 

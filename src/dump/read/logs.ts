@@ -3,7 +3,7 @@ import { unquote } from './json.ts';
 import type { JsonFields } from './json.ts';
 import { logKindOf, mayBeKnownLogLine, normalizeLogFields } from './log-kinds.ts';
 import { readOperator } from './operators.ts';
-import type { PdOperator, ParsedText } from './reading.ts';
+import type { PdOperator, ParsedText } from './parsed-text.ts';
 import { countWarning } from './warnings.ts';
 
 /**

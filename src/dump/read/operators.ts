@@ -1,4 +1,4 @@
-import type { PdOperator, ParsedText } from './reading.ts';
+import type { PdOperator, ParsedText } from './parsed-text.ts';
 
 const BETWEEN_STEPS =
   /, | (?=add (?:learner )?peer|promote learner|remove peer|transfer leader|(?:merge|split) region)/;

@@ -7,8 +7,8 @@ import type { PastedJsonContext } from './json-output.ts';
 import { cellFormatsOf, parseTableCellsInPlace } from './cells.ts';
 import { asJsonFields, asJsonArray, asNonNegativeNumber, asJsonText } from './json.ts';
 import type { JsonFields, Json } from './json.ts';
-import { reportBadEntry } from './reading.ts';
-import type { ParsedText } from './reading.ts';
+import { reportBadEntry } from './parsed-text.ts';
+import type { ParsedText } from './parsed-text.ts';
 
 /** What one pasted text says about placement rules, store limits and the replication mode. */
 export interface ParsedPlacement {

@@ -5,7 +5,7 @@ import { cellFormatsOf, parseTableCellsInPlace } from './cells.ts';
 import type { CellFormats } from './cells.ts';
 import { asJsonFields, asJsonArray, asNonNegativeNumber, asJsonText } from './json.ts';
 import type { JsonFields } from './json.ts';
-import { reportParseProblem, reportBadEntry, reportBadCell } from './reading.ts';
+import { reportParseProblem, reportBadEntry, reportBadCell } from './parsed-text.ts';
 import type {
   ListCompleteness,
   CellLocation,
@@ -13,7 +13,7 @@ import type {
   Region,
   PartialRegionInfo,
   Store,
-} from './reading.ts';
+} from './parsed-text.ts';
 import { PEERS_PER_REGION_MAX, fallbackLeader } from './regions.ts';
 import { serverAtAddress } from './servers.ts';
 import { storeJsonOfRow, readStore, readStores, STORE_CELL_FORMATS } from './stores.ts';

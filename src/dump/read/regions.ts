@@ -3,8 +3,8 @@ import { SECOND } from '../time.ts';
 import { cellFormatsOf, MASKED_KEY, parseTableCellsInPlace } from './cells.ts';
 import { asJsonFields, asJsonArray, asNonNegativeNumber, asJsonText } from './json.ts';
 import type { JsonFields, Json } from './json.ts';
-import { reportBadEntry, reportBadCell } from './reading.ts';
-import type { ParsedText, Region } from './reading.ts';
+import { reportBadEntry, reportBadCell } from './parsed-text.ts';
+import type { ParsedText, Region } from './parsed-text.ts';
 
 /** The names of peer roles, indexed by the number in a peer's `role` field. */
 const ROLES = ['voter', 'learner', 'incomingvoter', 'demotingvoter'];

@@ -1,7 +1,7 @@
 import { asJsonFields, asJsonArray, asJsonText } from './json.ts';
 import type { JsonFields, Json } from './json.ts';
-import { reportParseProblem, reportBadCell } from './reading.ts';
-import type { ListCompleteness, ParsedText, ServerKnownByAddress, Store } from './reading.ts';
+import { reportParseProblem, reportBadCell } from './parsed-text.ts';
+import type { ListCompleteness, ParsedText, ServerKnownByAddress, Store } from './parsed-text.ts';
 import { storeJsonOfRow, readStores } from './stores.ts';
 import { OMITTED_ROWS_LINE } from './table.ts';
 

@@ -3,8 +3,8 @@ import { parseDurationMs, parseTimeMs, plausibleTimeOrNull } from '../time.ts';
 import { cellFormatsOf, parseTableCellsInPlace } from './cells.ts';
 import { asJsonFields, asJsonArray, asNonNegativeNumber, asJsonText } from './json.ts';
 import type { JsonFields, Json } from './json.ts';
-import { reportBadEntry, STORE_STATES } from './reading.ts';
-import type { ParsedText, Store } from './reading.ts';
+import { reportBadEntry, STORE_STATES } from './parsed-text.ts';
+import type { ParsedText, Store } from './parsed-text.ts';
 
 /** Column names that are read as store labels, because people select labels into such columns. */
 const LABEL_COLUMNS = ['zone', 'az', 'dc', 'rack', 'host', 'engine'];

@@ -6,12 +6,12 @@ import { parseGrepOutput, JSON_MEMBER_LINE, JSON_OPENING_LINE } from './grep.ts'
 import { asJsonFields, JsonReader, asJsonArray } from './json.ts';
 import type { JsonFields, Json } from './json.ts';
 import { readKubernetes } from './kubernetes.ts';
-import { readYaml, YAML_FIRST_LINE, yamlEnd } from './layout.ts';
+import { readYaml, YAML_FIRST_LINE, yamlEnd } from './yaml.ts';
 import { readLogLine, unwrapLogLines } from './logs.ts';
 import { readOperator } from './operators.ts';
 import { readPlacementPolicyLine } from './placement.ts';
-import { reportParseProblem, emptyParsedText } from './reading.ts';
-import type { ParsedText } from './reading.ts';
+import { reportParseProblem, emptyParsedText } from './parsed-text.ts';
+import type { ParsedText } from './parsed-text.ts';
 import { recordKindOf, readRecords } from './records.ts';
 import type { RecordKind } from './records.ts';
 import { readRegion } from './regions.ts';

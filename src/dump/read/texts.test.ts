@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { decodeLink, encodeLink } from '../../scenario/link/codec.ts';
-import { pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from '../compose.ts';
+import { pdCtlRegionOutput, encodedTidbRowKey, pdCtlStoreOutput } from '../synthetic-cluster.ts';
 import { scenarioOfImportedCluster } from '../document/index.ts';
 import type { ImportedCluster } from '../cluster.ts';
 import { planClusterChange } from '../plan/index.ts';

@@ -1,4 +1,4 @@
-import type { CellFormat, CellLocationKind } from '../read/reading.ts';
+import type { CellFormat, CellLocationKind } from '../read/parsed-text.ts';
 import { formatNames, formatInteger, formatMib, formatIds } from './format.ts';
 import type { Ids } from './format.ts';
 import { plural, storeList } from './grammar.ts';

@@ -1,4 +1,4 @@
-import { isNoOpChange } from '../../base/already-has.ts';
+import { isNoOpChange } from '../../base/no-op-change.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';

@@ -1,6 +1,6 @@
 import { findFault } from '../../faults/index.ts';
 import type { Action } from '../../model/command.ts';
-import type { FaultEffect } from '../../model/effect.ts';
+import type { FaultEffect } from '../../model/fault-effect.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { serverTraitsOf } from '../../model/servers.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';

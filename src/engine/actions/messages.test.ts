@@ -4,7 +4,7 @@ import type { ActionOf } from '../../model/command.ts';
 import type { InFlightMessageRow } from '../../model/frame.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Engine } from '../index.ts';
-import { messageSeqOfRowId } from '../servers/flights.ts';
+import { messageSeqOfRowId } from '../servers/in-flight-messages.ts';
 import { engineOf, storyOf, refusalText } from '../testing.ts';
 
 type MessageAction = ActionOf[keyof typeof MESSAGE_ACTIONS];

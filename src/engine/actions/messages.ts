@@ -4,7 +4,7 @@ import type { Delivery } from '../../sim/item.ts';
 import { isLossForecast } from '../../sim/delivery-forecast.ts';
 import { delayMessage, dropMessage, duplicateMessage } from '../../sim/tamper.ts';
 import type { World } from '../../sim/world.ts';
-import { messageLabelOf } from '../servers/flights.ts';
+import { messageLabelOf } from '../servers/in-flight-messages.ts';
 import type { ActionHandlers } from './handler.ts';
 
 /**

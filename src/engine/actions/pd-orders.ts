@@ -1,4 +1,4 @@
-import { isNoOpChange } from '../../base/already-has.ts';
+import { isNoOpChange } from '../../base/no-op-change.ts';
 import type { PdSchedulerName } from '../../model/config.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import { isInJointConsensus, isVoter, peerOnStore, rangeCovers } from '../../model/region.ts';

@@ -39,7 +39,7 @@ import {
   DisasterLosses,
 } from '../recovery/index.ts';
 import { StreamStats } from '../streaming/index.ts';
-import type { CheckResults } from './findings.ts';
+import type { CheckResults } from './check-results.ts';
 import { HeatMapRecorder } from './heat.ts';
 import { ImportedRegionCounter } from './imported-counter.ts';
 import { CheckRunner } from './check-runner.ts';

@@ -1,4 +1,4 @@
-import { QuantileSketch } from '../../base/sketch.ts';
+import { QuantileSketch } from '../../base/quantile-sketch.ts';
 import type { ViewAgeSeriesId, ReadSeriesId } from '../../model/series.ts';
 import { MIN_WRITES_FOR_MEAN } from '../../model/figure-table.ts';
 

@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { ImportedRegionCounts, OutageProgressPoint } from '../../model/imported-counts.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { Region } from '../../model/region.ts';

@@ -1,4 +1,4 @@
-import { QuantileSketch } from '../../base/sketch.ts';
+import { QuantileSketch } from '../../base/quantile-sketch.ts';
 import type { SharedCheckState } from '../../checks/index.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { quantilesOf } from '../../model/quantiles.ts';

@@ -8,7 +8,7 @@ import type { OpenTxn } from '../../model/txn.ts';
 import { clientActor } from '../servers/clients.ts';
 import { storeActor } from '../servers/stores.ts';
 import { awaitedRepliesObstacle, lockObstacle } from './awaited.ts';
-import type { CauseSearchContext } from './run-moment.ts';
+import type { CauseSearchContext } from './search-context.ts';
 import {
   overrideMethodResult,
   formatCause,

@@ -33,7 +33,7 @@ import {
   workerObstacle,
 } from './obstacles.ts';
 import { pdRequestObstacle } from './pd.ts';
-import type { CauseSearchContext } from './run-moment.ts';
+import type { CauseSearchContext } from './search-context.ts';
 import {
   applyObstacle,
   mergeObstacle,

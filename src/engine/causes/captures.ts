@@ -18,7 +18,7 @@ import {
 import type { MaybeObstacle } from './wait-obstacle.ts';
 import { processObstacle } from './obstacles.ts';
 import { etcdWriteObstacle, etcdObstacle, etcdPathObstacle } from './pd.ts';
-import type { CauseSearchContext } from './run-moment.ts';
+import type { CauseSearchContext } from './search-context.ts';
 
 export function whatCaptureWaitsFor(
   process: ProcessId,

@@ -14,7 +14,7 @@ import {
   changefeedObstacle,
   spanPreparationObstacle,
 } from './changefeed.ts';
-import type { CauseSearchContext } from './run-moment.ts';
+import type { CauseSearchContext } from './search-context.ts';
 import {
   overrideMethodResult,
   formatCause,

@@ -6,7 +6,7 @@ import { readerActor } from '../reads/readers.ts';
 import { clientActor } from '../servers/clients.ts';
 import { storeActor } from '../servers/stores.ts';
 import { readClientWaitCause, slowRequests, writeWaitCauses } from './clients.ts';
-import type { CauseSearchContext } from './run-moment.ts';
+import type { CauseSearchContext } from './search-context.ts';
 import {
   overrideMethodResult,
   formatCause,

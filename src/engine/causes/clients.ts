@@ -20,7 +20,7 @@ import {
 import type { WaitObstacle, MaybeObstacle } from './wait-obstacle.ts';
 import { processObstacle } from './obstacles.ts';
 import { pdRequestObstacle } from './pd.ts';
-import type { CauseSearchContext } from './run-moment.ts';
+import type { CauseSearchContext } from './search-context.ts';
 import { writeObstacle, regionLeadership, whatReplicaWaitsFor } from './region.ts';
 
 /** The most requests examined per client. Only the oldest determine the cause, and an overloaded client has thousands. */

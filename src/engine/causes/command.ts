@@ -14,7 +14,7 @@ import { worstObstacle, prependCauseLink } from './wait-obstacle.ts';
 import type { MaybeObstacle } from './wait-obstacle.ts';
 import { roundTripObstacle, processObstacle, workerObstacle } from './obstacles.ts';
 import { pdObstacle } from './pd.ts';
-import type { CauseSearchContext } from './run-moment.ts';
+import type { CauseSearchContext } from './search-context.ts';
 import { applyObstacle, requestObstacle, writeObstacle } from './region.ts';
 import { statementObstacle } from './statement.ts';
 

@@ -2,7 +2,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import { worstObstacle, blocksAllProgress, mildestObstacle, majorityObstacle } from './wait-obstacle.ts';
 import type { MaybeObstacle } from './wait-obstacle.ts';
 import { roundTripObstacle, diskObstacle, processObstacle } from './obstacles.ts';
-import type { CauseSearchContext } from './run-moment.ts';
+import type { CauseSearchContext } from './search-context.ts';
 
 /** A Raft group: the replicas of a Region, or the members of etcd. */
 export interface RaftGroup {

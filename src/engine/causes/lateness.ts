@@ -1,7 +1,7 @@
 import { DEFAULT_SINK, parseSinkUri } from '../../model/sink-uri.ts';
 import { slowWriteThresholdUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rawKvExtraLagUs } from '../../scenario/document/raw-delays.ts';
+import { rawKvExtraLagUs } from '../../scenario/document/rawkv-lag.ts';
 import type { ChangefeedSpec } from '../../systems/ticdc/msg.ts';
 
 /** The thresholds above which a lag counts as late. Each is the longest that a healthy cluster with these timers and distances takes. */

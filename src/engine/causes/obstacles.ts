@@ -1,5 +1,5 @@
-import { workerTaskTagOfRegion } from '../../model/effect.ts';
-import type { FaultEffect } from '../../model/effect.ts';
+import { workerTaskTagOfRegion } from '../../model/fault-effect.ts';
+import type { FaultEffect } from '../../model/fault-effect.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
@@ -14,7 +14,7 @@ import {
   routineWorkObstacle,
 } from './wait-obstacle.ts';
 import type { WaitObstacle, MaybeObstacle } from './wait-obstacle.ts';
-import type { CauseSearchContext } from './run-moment.ts';
+import type { CauseSearchContext } from './search-context.ts';
 
 /** Functions that return what is wrong with one process, link, disk or worker, or null if nothing is. */
 

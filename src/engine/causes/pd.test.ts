@@ -9,7 +9,7 @@ import {
   pdTimeObstacle,
   etcdPathObstacle,
 } from './pd.ts';
-import type { CauseSearchContext } from './run-moment.ts';
+import type { CauseSearchContext } from './search-context.ts';
 import {
   overrideMethodResult,
   formatCause,

@@ -16,7 +16,7 @@ import type { MaybeObstacle } from './wait-obstacle.ts';
 import { leadershipOf, quorumObstacle, pathToLeaderObstacle } from './group.ts';
 import type { RaftGroup, RaftLeadership } from './group.ts';
 import { roundTripObstacle, clockObstacle, diskObstacle, processObstacle } from './obstacles.ts';
-import type { CauseSearchContext } from './run-moment.ts';
+import type { CauseSearchContext } from './search-context.ts';
 
 /** Returns what keeps `asker` from getting an answer from PD. `member` is the PD member that it talks to. */
 export function pdRequestObstacle(

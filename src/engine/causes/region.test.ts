@@ -4,7 +4,7 @@ import { US_PER_S as S } from '../../model/time.ts';
 import type { ReplicaWaits } from '../../systems/tikv/index.ts';
 import { storeActor } from '../servers/stores.ts';
 import { createObstacle } from './wait-obstacle.ts';
-import type { CauseSearchContext } from './run-moment.ts';
+import type { CauseSearchContext } from './search-context.ts';
 import {
   applyObstacle,
   checkLeaderObstacle,

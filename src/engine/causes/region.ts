@@ -18,7 +18,7 @@ import { leadershipOf, quorumObstacle, pathToLeaderObstacle } from './group.ts';
 import type { RaftGroup, RaftLeadership } from './group.ts';
 import { roundTripObstacle, diskObstacle, workerObstacle } from './obstacles.ts';
 import { pdRequestObstacle } from './pd.ts';
-import type { CauseSearchContext } from './run-moment.ts';
+import type { CauseSearchContext } from './search-context.ts';
 
 /** Returns a Region's leader, or else why it has none. */
 export function regionLeadership(region: Region, at: CauseSearchContext): RaftLeadership {

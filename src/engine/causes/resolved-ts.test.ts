@@ -7,7 +7,7 @@ import { composeTs, TS_ZERO } from '../../model/ts.ts';
 import { captureActor } from '../servers/captures.ts';
 import { storeActor } from '../servers/stores.ts';
 import { spanLagLimitUs } from './lateness.ts';
-import type { CauseSearchContext } from './run-moment.ts';
+import type { CauseSearchContext } from './search-context.ts';
 import { isSubscriptionLagging, subscribedRangesObstacle, resolvedTsObstacle } from './resolved-ts.ts';
 import {
   overrideMethodResult,

@@ -5,7 +5,7 @@ import { serverObstacle } from './awaited.ts';
 import { worstObstacle, routineWorkObstacle } from './wait-obstacle.ts';
 import type { MaybeObstacle } from './wait-obstacle.ts';
 import { roundTripObstacle, processObstacle } from './obstacles.ts';
-import type { CauseSearchContext } from './run-moment.ts';
+import type { CauseSearchContext } from './search-context.ts';
 import { viewObstacle } from './view.ts';
 
 /** Returns what blocks the SQL statement that a front end runs, and so those queued behind it: the storage, the meta node or a view. */

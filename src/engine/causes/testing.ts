@@ -10,7 +10,7 @@ import { createEngineCore } from '../core.ts';
 import type { EngineCore } from '../core.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
-import { CauseSearchContext } from './run-moment.ts';
+import { CauseSearchContext } from './search-context.ts';
 
 /** Test helpers around a small cluster on production timers, which simulates about 250 events a second while idle. */
 

@@ -18,7 +18,7 @@ import {
 } from './wait-obstacle.ts';
 import type { MaybeObstacle } from './wait-obstacle.ts';
 import { roundTripObstacle, diskObstacle, linkObstacle, processObstacle } from './obstacles.ts';
-import type { CauseSearchContext } from './run-moment.ts';
+import type { CauseSearchContext } from './search-context.ts';
 
 /**
  * Returns why a materialized view is late; null if it is not. `engine/streaming/` follows the barriers from view to view, and this function

@@ -7,7 +7,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { World } from '../../sim/world.ts';
 import type { RegionRaftMessage } from '../../systems/tikv/msg.ts';
 import { raftBatchOf } from '../frames/inspect-message.ts';
-import { raftLabel } from '../servers/flights.ts';
+import { raftLabel } from '../servers/in-flight-messages.ts';
 import { storeActor, storeProcess } from '../servers/stores.ts';
 
 type Ending = NonNullable<LostMessageRecovery['end']>['how'];

@@ -9,8 +9,8 @@ import type { WriteAndLagJournal } from '../journal/journal.ts';
 import { metricDifferencesOf } from '../outcome/effects.ts';
 import type { Run } from '../run/run.ts';
 import { RunBranch } from './branch.ts';
-import { matchWritesAcrossRuns } from './twins.ts';
-import type { TestWriteSetup } from './twins.ts';
+import { matchWritesAcrossRuns } from './matched-writes.ts';
+import type { TestWriteSetup } from './matched-writes.ts';
 
 /** The normal write latency is the median over this long before the commands. */
 const USUAL_OVER_US = 3 * US_PER_S;

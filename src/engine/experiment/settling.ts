@@ -9,7 +9,7 @@ import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/docum
 import { writesRawKeys } from '../../scenario/workloads/traits.ts';
 import { blocksAllProgress } from '../causes/wait-obstacle.ts';
 import { pdObstacle } from '../causes/pd.ts';
-import { CauseSearchContext } from '../causes/run-moment.ts';
+import { CauseSearchContext } from '../causes/search-context.ts';
 import { LAG_DIFFERENCE_MIN_US } from '../outcome/effects.ts';
 import type { Run } from '../run/run.ts';
 

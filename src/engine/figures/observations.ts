@@ -1,4 +1,4 @@
-import { QuantileSketch } from '../../base/sketch.ts';
+import { QuantileSketch } from '../../base/quantile-sketch.ts';
 import type { SimTime } from '../../model/time.ts';
 
 const BLOCK = 1_024;

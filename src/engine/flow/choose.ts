@@ -4,7 +4,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import { messagePartsOf } from './parts.ts';
 import type { MessagePart } from './parts.ts';
 import type { RecordedQueueItem } from './recorder.ts';
-import type { MessageFlowScope } from './subject.ts';
+import type { MessageFlowScope } from './scope.ts';
 
 /**
  * Chooses the messages to draw for a command, by one rule for all kinds of action. Causal chains alone would mislead, because a store's

@@ -6,7 +6,7 @@ import type { EtcdPeerMessage, EtcdRequest, EtcdResponse } from '../../systems/e
 import type { PdMessage } from '../../systems/pd/msg.ts';
 import type { TicdcMessage } from '../../systems/ticdc/msg.ts';
 import type { TikvMessage } from '../../systems/tikv/msg.ts';
-import { entitiesNamedIn, valuesAtFieldPath } from './names.ts';
+import { entitiesNamedIn, valuesAtFieldPath } from './named-entities.ts';
 
 type Known = TikvMessage | PdMessage | TicdcMessage | EtcdRequest | EtcdResponse | EtcdPeerMessage;
 type Gist = readonly [what: string, ...of: string[]];

@@ -6,7 +6,7 @@ import { chooseMessagesToDraw } from './choose.ts';
 import { laneIdOf, laneSortKey, processRolesOverTime } from './lanes.ts';
 import type { MessagePart } from './parts.ts';
 import type { MessageFlowRecording } from './recorder.ts';
-import { recordsSimilarToSteps, traceRecordOfEachStep, messageFlowScopeOf } from './subject.ts';
+import { recordsSimilarToSteps, traceRecordOfEachStep, messageFlowScopeOf } from './scope.ts';
 
 /** How long messages are still recorded after a command's last step, whose immediate effects may first wait for a disk. */
 const TAIL_US = 20_000;

@@ -2,12 +2,12 @@ import type { MessageFlowEvent, MessageFlowLane, MessageFlowRole } from '../../m
 import type { ProcessRow } from '../../model/frame.ts';
 import { processOfCapture } from '../../model/ids.ts';
 import type { ProcessId, RegionId } from '../../model/ids.ts';
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { serverTraitsOf } from '../../model/servers.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { SpanState, TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { MessageFlowRecording } from './recorder.ts';
-import type { MessageFlowScope } from './subject.ts';
+import type { MessageFlowScope } from './scope.ts';
 
 type Process = Pick<ProcessRow, 'id' | 'kind' | 'cluster'>;
 

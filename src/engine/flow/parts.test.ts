@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { raftMessageOf } from '../journal/testing.ts';
 import { messagePartsOf } from './parts.ts';
-import type { MessageFlowScope } from './subject.ts';
+import type { MessageFlowScope } from './scope.ts';
 import { fakeSentMessage, fakeFiredTimer } from './testing.ts';
 
 const REGION: MessageFlowScope = { regions: [2], spans: ['own'], key: null, isPd: false };

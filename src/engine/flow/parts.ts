@@ -3,10 +3,10 @@ import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { EtcdRaft } from '../../systems/etcd/msg.ts';
 import { raftBatchOf } from '../frames/inspect-message.ts';
 import { summarizeMessage, summarizeRaftMessage } from './content.ts';
-import { entitiesNamedIn, valuesAtFieldPath } from './names.ts';
-import type { NamedEntities } from './names.ts';
+import { entitiesNamedIn, valuesAtFieldPath } from './named-entities.ts';
+import type { NamedEntities } from './named-entities.ts';
 import type { RecordedQueueItem } from './recorder.ts';
-import type { MessageFlowScope } from './subject.ts';
+import type { MessageFlowScope } from './scope.ts';
 
 /** Labels of Raft messages that are never drawn, although a chain of causes can pass through them. */
 const SILENT = /^(MsgHeartbeat|MsgHeartbeatResp|commit|MsgApp compact-log)$/;

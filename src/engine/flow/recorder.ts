@@ -9,7 +9,7 @@ import type { DeliveryForecast } from '../../sim/delivery-forecast.ts';
 import { frameOf } from '../frames/frame.ts';
 import { handleNextQueueItem } from '../frames/spacetime.ts';
 import type { Run } from '../run/run.ts';
-import { messageFamilyOf } from '../servers/flights.ts';
+import { messageFamilyOf } from '../servers/in-flight-messages.ts';
 
 /** The most queue items recorded for a message diagram. This bounds the memory, and the time needed to choose the messages to draw. */
 const ITEMS_MAX = 100_000;

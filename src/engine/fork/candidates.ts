@@ -1,6 +1,6 @@
 import type { RuleSet } from '../../model/config.ts';
 import { RULES_GUARDED_BY_CHECKS, ruleHolds } from '../../scenario/rules/index.ts';
-import type { TimeSlicedTask } from './work.ts';
+import type { TimeSlicedTask } from './time-slicing.ts';
 
 /**
  * Returns the protocol rules that are off, likeliest cause of a violation of `check` first. Any rule changes the timing, and may avoid a

@@ -4,7 +4,7 @@ import { FAULT_EVENT_KINDS, type ExplainingEvents } from './choose.ts';
 import { messagesSentWhileHandling, causalMessageChainTo } from './messages.ts';
 import { processesAffectedBy } from './relevance.ts';
 import type { DecisiveStepSearchResult } from './search.ts';
-import { recordsOfKind, type ExplainingRecord } from './lookups.ts';
+import { recordsOfKind, type ExplainingRecord } from './evidence-finders.ts';
 
 const TOGETHER_MAX = 3;
 const PLAIN = { isStep: false, healedAt: null, appliedAt: null, messages: [] };

@@ -8,7 +8,7 @@ import {
   eventRelevanceScorer,
 } from './relevance.ts';
 import type { DecisiveStepSearchResult } from './search.ts';
-import { violatingWriteFinder, recordsOfKind, type ExplainingRecord } from './lookups.ts';
+import { violatingWriteFinder, recordsOfKind, type ExplainingRecord } from './evidence-finders.ts';
 import { evidenceFindersOf } from './evidence.ts';
 
 /** The maximum number of event cards that explain a violation, including the card of the step at which the disabled rule matters. */

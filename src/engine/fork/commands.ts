@@ -1,10 +1,10 @@
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { actionStatement } from '../../model/actions/index.ts';
 import type { ExplanationCard, ExplanationEvent } from '../../model/fork.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { recordsOfKind } from './lookups.ts';
+import { recordsOfKind } from './evidence-finders.ts';
 
 /** The kinds of events that a command produces directly, at the time of the command. */
 const DIRECT: readonly TraceKind[] = [

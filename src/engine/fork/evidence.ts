@@ -23,7 +23,7 @@ import {
   WRITE_EVENT_KINDS,
   upstreamWriteFinders,
   type EvidenceFinder,
-} from './lookups.ts';
+} from './evidence-finders.ts';
 
 const WITNESSES: readonly ViolationMatchCase<readonly EvidenceFinder[]>[] = [
   violationCase(['tso-monotonic.granted-again'], (says) => {

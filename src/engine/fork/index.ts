@@ -5,15 +5,15 @@ import { chooseExplainingEvents, recordsBeforeViolation } from './choose.ts';
 import { commandsNotInExplanation, ddlCommandIndexesOf, withoutUnneededFaults } from './commands.ts';
 import { EVENT_KINDS_BY_RULE } from './rule-events.ts';
 import { buildRaceDiagram } from './history/index.ts';
-import { minimiseFailingCommands } from './needs.ts';
-import { checksThatMustPass, rootViolationOf } from './origin.ts';
-import { createFailureRerun } from './retrials.ts';
+import { minimiseFailingCommands } from './needed-commands.ts';
+import { checksThatMustPass, rootViolationOf } from './root-violation.ts';
+import { createFailureRerun } from './failure-rerun.ts';
 import { findStepWhereRuleMatters, recordRunUntilViolation } from './search.ts';
 import { evidenceFindersOf } from './evidence.ts';
-import { withProgressRange, type TimeSlicedTask } from './work.ts';
+import { withProgressRange, type TimeSlicedTask } from './time-slicing.ts';
 
 export { findRuleBehindViolation, rerunWithRuleOn } from './rule.ts';
-export type { TimeSlicedTask } from './work.ts';
+export type { TimeSlicedTask } from './time-slicing.ts';
 
 export interface ViolationToExplain {
   /** The scenario of the failing run, with the protocol rule off. */

@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../model/ids.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import type { ExplainingRecord } from './lookups.ts';
+import type { ExplainingRecord } from './evidence-finders.ts';
 
 /** The fields that relate two events, with their weights: a shared transaction or key counts more than a shared Region. */
 const TIES: readonly (readonly [weight: number, ...fields: string[]])[] = [

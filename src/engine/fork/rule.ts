@@ -5,7 +5,7 @@ import { withRuleSwitched } from '../../scenario/rules/index.ts';
 import { suspectDisabledRules, rulesNeededToPrevent } from './candidates.ts';
 import { advanceRuleTrial } from './search.ts';
 import { RunWithRuleSwitch } from './trial.ts';
-import type { TimeSlicedTask } from './work.ts';
+import type { TimeSlicedTask } from './time-slicing.ts';
 
 /** The maximum number of rules to try, since each costs a whole run. */
 const CANDIDATES_MAX = 12;

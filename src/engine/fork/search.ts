@@ -5,7 +5,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isLeaseCheck } from './history/states.ts';
 import { RuleTrialRecording, type RuleFlagRead } from './recording.ts';
 import { RunWithRuleSwitch } from './trial.ts';
-import { gallopToLastPassing, type TimeSlicedTask } from './work.ts';
+import { gallopToLastPassing, type TimeSlicedTask } from './time-slicing.ts';
 import { VIOLATION_GRACE_US } from '../../model/fork.ts';
 import type { ForkExplanation, TimedViolation } from '../../model/fork.ts';
 

@@ -5,7 +5,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import { RaceDiagramScope } from './history/scope.ts';
 import type { HandledQueueItem } from './recording.ts';
 import type { DecisiveStepSearchResult } from './search.ts';
-import type { TimeSlicedTask } from './work.ts';
+import type { TimeSlicedTask } from './time-slicing.ts';
 
 /** Test helpers that build queue items and search results. All times are given in ms. */
 

@@ -5,7 +5,7 @@ import type { StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { createCheckRunner } from '../analysis/analysis.ts';
-import { NO_CHECK_RESULTS } from '../analysis/findings.ts';
+import { NO_CHECK_RESULTS } from '../analysis/check-results.ts';
 import { violationEvent, type CheckRunner } from '../analysis/check-runner.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';

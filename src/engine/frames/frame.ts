@@ -1,5 +1,5 @@
 import type { Cause } from '../../model/cause.ts';
-import { CauseSearchContext } from '../causes/run-moment.ts';
+import { CauseSearchContext } from '../causes/search-context.ts';
 import { outcomeOf } from '../outcome/outcome.ts';
 import type { ChangefeedPosition } from '../outcome/positions.ts';
 import { readClientsStateOf } from '../reads/index.ts';
@@ -25,7 +25,7 @@ import type { Ts } from '../../model/ts.ts';
 import type { World } from '../../sim/world.ts';
 import type { CaptureStatus } from '../../systems/ticdc/index.ts';
 import type { LedRegion, StoreStatus } from '../../systems/tikv/index.ts';
-import { connectionBacklogRows, inFlightMessageRows } from '../servers/flights.ts';
+import { connectionBacklogRows, inFlightMessageRows } from '../servers/in-flight-messages.ts';
 import type { Run } from '../run/run.ts';
 import { captureActor, capturesByCluster, captureRows, captureProcesses } from '../servers/captures.ts';
 import { clientActors } from '../servers/clients.ts';
@@ -35,8 +35,8 @@ import { pdLeader, pdOf, pdRows } from '../servers/pd.ts';
 import { transactionsForFrame } from '../servers/transactions.ts';
 import { tsLagUs } from '../run/monitors.ts';
 import { usdPerMonth } from '../analysis/bill.ts';
-import { NO_CHECK_RESULTS } from '../analysis/findings.ts';
-import type { CheckResults } from '../analysis/findings.ts';
+import { NO_CHECK_RESULTS } from '../analysis/check-results.ts';
+import type { CheckResults } from '../analysis/check-results.ts';
 import { zonesOf } from '../servers/zones.ts';
 import { streamRows } from '../streaming/index.ts';
 import {

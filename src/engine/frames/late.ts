@@ -9,7 +9,7 @@ import { changefeedLagLimitUs } from '../causes/changefeed.ts';
 import { causeOfObstacle, blocksAllProgress } from '../causes/wait-obstacle.ts';
 import { regionLagLimitUs, spanLagLimitUs } from '../causes/lateness.ts';
 import { pdObstacle } from '../causes/pd.ts';
-import type { CauseSearchContext } from '../causes/run-moment.ts';
+import type { CauseSearchContext } from '../causes/search-context.ts';
 import { regionLeadership } from '../causes/region.ts';
 import { resolvedTsObstacle } from '../causes/resolved-ts.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { setScenarioFields } from '../../scenario/document/set.ts';
+import { setScenarioFields } from '../../scenario/document/set-fields.ts';
 import { engineOf, storyOf } from '../testing.ts';
 
 test('the locks that a dead client left are on the tide and in the detail of their Region, and count', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { Action } from '../../model/command.ts';
 import { describe as inWords } from '../../model/describe.ts';
 import { engineAt, engineOf, FULL_CLUSTER_SCENARIO, SHORT_STORY } from '../testing.ts';

@@ -4,7 +4,7 @@ import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import type { WrittenFile } from '../api.ts';
 import { safePath } from '../export/safe-path.ts';
-import { brokerFiles, objectStoreFiles, sqlServerFiles, undoSqlFiles } from '../export/written.ts';
+import { brokerFiles, objectStoreFiles, sqlServerFiles, undoSqlFiles } from '../export/sink-files.ts';
 import type { Run } from '../run/run.ts';
 import {
   captureFacts,

@@ -18,7 +18,7 @@ import {
   raftBatchPartForRegion,
   regionOfMessage,
   messageIconShapeOf,
-} from '../servers/flights.ts';
+} from '../servers/in-flight-messages.ts';
 import type { Run } from '../run/run.ts';
 
 /** The most items in a space-time diagram. More would be unreadable, and slow to send to the page. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { NO_CHECK_RESULTS } from '../analysis/findings.ts';
+import { NO_CHECK_RESULTS } from '../analysis/check-results.ts';
 import { Keyframes } from './keyframes.ts';
 import { ReplayCheck } from './replay-check.ts';
 import { ReplaySelfTest } from './replay-self-test.ts';

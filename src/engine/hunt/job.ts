@@ -9,7 +9,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
-import { trackFirstCoverageHits } from '../sweep/marks.ts';
+import { trackFirstCoverageHits } from '../sweep/coverage-hits.ts';
 import { RareEventCounter } from '../sweep/rare-paths.ts';
 import { refusedCommandIndexes, replayableFailure, withRecoveryChecks } from '../sweep/replayable.ts';
 import { actionCounts, runTrial } from '../sweep/trial.ts';

@@ -5,7 +5,7 @@ import type { EventOf, TraceKind, TraceRecord } from '../../model/trace.ts';
 import { parseTimedCommand } from '../../scenario/actions/parse-action.ts';
 import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
-import { setScenarioFields } from '../../scenario/document/set.ts';
+import { setScenarioFields } from '../../scenario/document/set-fields.ts';
 import { engineOf } from '../testing.ts';
 
 /** The scenario of an incident test, written the way a bug report would give it. */

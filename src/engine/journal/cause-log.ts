@@ -10,7 +10,7 @@ import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import { changefeedLagLimitUs, changefeedObstacle } from '../causes/changefeed.ts';
 import { writeWaitCauses } from '../causes/clients.ts';
 import { causeOfObstacle, blocksAllProgress } from '../causes/wait-obstacle.ts';
-import { CauseSearchContext } from '../causes/run-moment.ts';
+import { CauseSearchContext } from '../causes/search-context.ts';
 import { viewLagCause } from '../causes/view.ts';
 import type { CheckpointAgeLog } from '../figures/age-log.ts';
 import type { RunMeter } from '../figures/meter.ts';

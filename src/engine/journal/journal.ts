@@ -15,7 +15,7 @@ import type { CheckpointAgeLog } from '../figures/age-log.ts';
 import { lagBreakdownRows } from '../waterfall/lag.ts';
 import { WaitCauseLog } from './cause-log.ts';
 import type { WaitCauseTrack } from './cause-log.ts';
-import { outagesOf, lagSpikesOf } from './costs.ts';
+import { outagesOf, lagSpikesOf } from './disruptions.ts';
 import { slowestWritesCurve } from './slowest.ts';
 
 /** With more writes than this, the chart gets only a sample of them. More dots would merge into a band anyway. */

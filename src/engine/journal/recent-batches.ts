@@ -6,7 +6,7 @@ import type { Delivery } from '../../sim/item.ts';
 import type { DeliveryForecast } from '../../sim/delivery-forecast.ts';
 import type { World } from '../../sim/world.ts';
 import type { RaftBatch, RegionRaftMessage } from '../../systems/tikv/msg.ts';
-import { isRaftMessageRejected, messageDeliveryFlags, raftLabel } from '../servers/flights.ts';
+import { isRaftMessageRejected, messageDeliveryFlags, raftLabel } from '../servers/in-flight-messages.ts';
 
 const BATCHES_KEPT = 512;
 /** The most messages returned per Region. The page shows one exchange at a time in a Region's column, so a few are enough to choose from. */

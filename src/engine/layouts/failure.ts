@@ -17,7 +17,7 @@ import { scenarioWithLoad } from '../../scenario/layouts/runs.ts';
 import type { LayoutJob } from '../../scenario/layouts/runs.ts';
 import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
-import { AckedWrites } from './writes.ts';
+import { AckedWrites } from './acked-writes.ts';
 
 /** A failure counts as needing an operator if, at the end of the run, some Region has accepted no write for this long. */
 const STOPPED_US = 20 * US_PER_S;

@@ -9,7 +9,7 @@ import { scenarioWithLoad, READS_RUN_ID, readsScenario, healthyRunId } from '../
 import type { LayoutJobResult, LayoutJob } from '../../scenario/layouts/runs.ts';
 import { createEngine } from '../engine.ts';
 import { simulateLayoutFailure } from './failure.ts';
-import { AckedWrites } from './writes.ts';
+import { AckedWrites } from './acked-writes.ts';
 
 /**
  * Plays one run of a cluster layout: healthy, with read clients, or with one failure. An error result says in one line why the layout

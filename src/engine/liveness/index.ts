@@ -1,7 +1,7 @@
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { noProgressTimeoutUs } from '../../scenario/document/stuck-after.ts';
+import { noProgressTimeoutUs } from '../../scenario/document/no-progress-timeout.ts';
 import type { ClientDo } from '../../systems/client/index.ts';
 import type { World } from '../../sim/world.ts';
 import type { ActionContext } from '../actions/handler.ts';

@@ -12,7 +12,7 @@ import { isUpstreamWriteLoss } from '../../model/verdict.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { DeliveryReason } from '../../model/words/outcome.ts';
 import { changefeedLagCause } from '../causes/changefeed.ts';
-import { CauseSearchContext } from '../causes/run-moment.ts';
+import { CauseSearchContext } from '../causes/search-context.ts';
 import { stoppedViewCause, viewLagCause } from '../causes/view.ts';
 import type { Run } from '../run/run.ts';
 import { tsLagUs, pdTimeUs } from '../run/monitors.ts';

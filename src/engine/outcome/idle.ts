@@ -4,7 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 import { keepsRunFromFinishing } from '../../scenario/document/continuation.ts';
 import { isRecovering } from '../recovery/index.ts';
 import type { Run } from '../run/run.ts';
-import { hasRequestsInFlight } from './under-way.ts';
+import { hasRequestsInFlight } from './requests-in-flight.ts';
 
 /**
  * Tracks when a run has been quiet, which means idle except for commands still to come. The run is finished (drained) from the first time

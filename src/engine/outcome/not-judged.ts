@@ -2,7 +2,7 @@ import type { Delivery } from '../../model/outcome.ts';
 import { isDeliveryStuck, DOWNSTREAM_CLUSTER_TARGET_ID } from '../../model/outcome.ts';
 import type { Caveat, WhyNotJudged } from '../../model/verdict.ts';
 import type { CaveatStatement } from '../../model/words/caveats.ts';
-import type { CheckResults } from '../analysis/findings.ts';
+import type { CheckResults } from '../analysis/check-results.ts';
 import { isRecovering } from '../recovery/index.ts';
 import type { Run } from '../run/run.ts';
 

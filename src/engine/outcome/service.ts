@@ -1,4 +1,4 @@
-import { QuantileSketch } from '../../base/sketch.ts';
+import { QuantileSketch } from '../../base/quantile-sketch.ts';
 import type { ProcessId, ZoneId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { Service } from '../../model/outcome.ts';
@@ -11,8 +11,8 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
-import { updateReadClientDowntimes } from '../reads/stops.ts';
-import type { ReadClientDowntime } from '../reads/stops.ts';
+import { updateReadClientDowntimes } from '../reads/downtimes.ts';
+import type { ReadClientDowntime } from '../reads/downtimes.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
 import { pdRegionOfKey } from '../servers/pd.ts';
 import type { UnavailabilityInterval, UnservedKeyRange } from './gaps.ts';

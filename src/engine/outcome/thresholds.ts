@@ -1,6 +1,6 @@
 import { slowWriteThresholdUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rawKvExtraLagUs } from '../../scenario/document/raw-delays.ts';
+import { rawKvExtraLagUs } from '../../scenario/document/rawkv-lag.ts';
 
 /** A new owner or leader takes about this many election timeouts to get a changefeed running again. */
 const ELECTIONS = 3;

@@ -6,7 +6,7 @@ import { formatTs, TS_ZERO } from '../../model/ts.ts';
 import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import type { Process } from '../../sim/process.ts';
 import { readClientWaitCause } from '../causes/clients.ts';
-import { CauseSearchContext } from '../causes/run-moment.ts';
+import { CauseSearchContext } from '../causes/search-context.ts';
 import { inspectorFact, inspectorLabel, untranslatedText } from '../frames/inspection.ts';
 import type { Run } from '../run/run.ts';
 import { tsLagUs, pdTimeUs } from '../run/monitors.ts';

@@ -1,4 +1,4 @@
-import type { QuantileSketch } from '../../base/sketch.ts';
+import type { QuantileSketch } from '../../base/quantile-sketch.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { ReadGap, ReadsOutcome } from '../../model/outcome.ts';
 import { quantilesOf } from '../../model/quantiles.ts';
@@ -8,7 +8,7 @@ import { countWithNoun } from '../../model/words/amounts.ts';
 import type { ClientFailure } from '../../model/words/clients.ts';
 import { crossZoneCostUsd } from '../analysis/bill.ts';
 import { readClientWaitCause } from '../causes/clients.ts';
-import type { CauseSearchContext } from '../causes/run-moment.ts';
+import type { CauseSearchContext } from '../causes/search-context.ts';
 import type { Run } from '../run/run.ts';
 import { crossAzBytesOf, readClientTallies } from './tallies.ts';
 

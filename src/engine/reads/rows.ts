@@ -11,7 +11,7 @@ import { accountRangeOfReader, firstBankWorkload, readWorkloadsOf } from '../../
 import type { World } from '../../sim/world.ts';
 import { accountKey } from '../../systems/client/workloads/bank.ts';
 import { causeOfObstacle } from '../causes/wait-obstacle.ts';
-import { CauseSearchContext } from '../causes/run-moment.ts';
+import { CauseSearchContext } from '../causes/search-context.ts';
 import { safeTsObstacle } from '../causes/resolved-ts.ts';
 import type { Run } from '../run/run.ts';
 import { tsLagUs, pdTimeUs } from '../run/monitors.ts';

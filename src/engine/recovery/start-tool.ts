@@ -8,7 +8,7 @@ import { sqlTargetOf } from '../../model/sink-uri.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rawKvLagSourcesOf } from '../../scenario/document/raw-delays.ts';
+import { rawKvLagSourcesOf } from '../../scenario/document/rawkv-lag.ts';
 import type { Actor } from '../../sim/actor.ts';
 import type { World } from '../../sim/world.ts';
 import { Backup } from '../../systems/recovery/backup.ts';

@@ -2,7 +2,7 @@ import type { UndoRecoveryRow } from '../../model/frame.ts';
 import type { ZoneId, ClusterName, ProcessId } from '../../model/ids.ts';
 import { captureConfig } from '../../scenario/document/capture-config.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rawKvLagSourcesOf } from '../../scenario/document/raw-delays.ts';
+import { rawKvLagSourcesOf } from '../../scenario/document/rawkv-lag.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { ClientActor } from '../../systems/client/actor.ts';

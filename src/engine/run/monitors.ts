@@ -18,7 +18,7 @@ import { CaptionTracker } from './caption-tracker.ts';
 import { pdLeader } from '../servers/pd.ts';
 import { MemoryEstimate } from './memory.ts';
 import { RunProgress } from './progress.ts';
-import { PublishedResolvedTs } from './published.ts';
+import { PublishedResolvedTs } from './published-resolved-ts.ts';
 import { TrafficRates } from './rates.ts';
 import { updateRehearsalOnRecord, type PlanRehearsalState, INITIAL_REHEARSAL_STATE } from './rehearsal.ts';
 

@@ -10,7 +10,7 @@ import { judgeRecoveryCheck } from '../liveness/index.ts';
 import { isIdleWithNoCommandsLeft, targetHasAllWrites, nextIdleState } from '../outcome/idle.ts';
 import type { WriteListener } from '../outcome/service.ts';
 import { ScheduleRunner } from './schedule-runner.ts';
-import type { CheckResults } from '../analysis/findings.ts';
+import type { CheckResults } from '../analysis/check-results.ts';
 import { SAMPLE_INTERVAL_US } from './rates.ts';
 import { updatePlanRehearsalStatus } from './rehearsal.ts';
 import type { RunMonitors } from './monitors.ts';

@@ -1,5 +1,5 @@
 import { AssertionError } from '../../base/assert.ts';
-import { QuantileSketch } from '../../base/sketch.ts';
+import { QuantileSketch } from '../../base/quantile-sketch.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import {

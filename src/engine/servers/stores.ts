@@ -3,7 +3,7 @@ import type { ZoneId, ClusterName, PeerId, ProcessId, RegionId, StoreId } from '
 import type { Region } from '../../model/region.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { rawKvLagSourcesOf } from '../../scenario/document/raw-delays.ts';
+import { rawKvLagSourcesOf } from '../../scenario/document/rawkv-lag.ts';
 import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';

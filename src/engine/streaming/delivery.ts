@@ -14,7 +14,7 @@ import { isTable, upstreamsOf } from '../../systems/streaming/version.ts';
 import type { StoredView } from '../../systems/streaming/version.ts';
 import type { StreamingCluster } from './cluster.ts';
 import { streamingClustersOf } from './cluster.ts';
-import { whyViewIsLate, usualViewAgeUs } from './held.ts';
+import { whyViewIsLate, usualViewAgeUs } from './lateness.ts';
 
 /** What the outcome needs to know about a materialized view. */
 export interface ViewPosition {

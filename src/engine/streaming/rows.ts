@@ -15,8 +15,8 @@ import type { StoredView } from '../../systems/streaming/version.ts';
 import { streamingClustersOf, streamingProcessesOf } from './cluster.ts';
 import type { StreamingCluster } from './cluster.ts';
 import { displayedEpochsOf } from './epochs.ts';
-import { whyViewIsLate } from './held.ts';
-import { balanceAlongPipeline } from './row-path.ts';
+import { whyViewIsLate } from './lateness.ts';
+import { balanceAlongPipeline } from './pipeline-balance.ts';
 
 export function streamRows(scenario: ScenarioDoc, world: World): StreamRow[] {
   return streamingClustersOf(scenario, world).map((cluster, _, all) => {

@@ -1,5 +1,5 @@
 import { deepCopyState } from '../../base/copy.ts';
-import { QuantileSketch } from '../../base/sketch.ts';
+import { QuantileSketch } from '../../base/quantile-sketch.ts';
 import type { StreamEvent } from '../../model/events/streaming.ts';
 import type { StreamReport } from '../../model/streaming/rows.ts';
 import { metaProcessOf } from '../../model/streaming/spec.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { RULES, withRuleSwitched } from '../../scenario/rules/index.ts';
-import { setScenarioFields } from '../../scenario/document/set.ts';
+import { setScenarioFields } from '../../scenario/document/set-fields.ts';
 import { playUntilViolation } from '../index.ts';
 
 /**

@@ -2,7 +2,7 @@ import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { noProgressTimeoutUs } from '../../scenario/document/stuck-after.ts';
+import { noProgressTimeoutUs } from '../../scenario/document/no-progress-timeout.ts';
 import type { Engine } from '../api.ts';
 import { electionTimeoutUsOf } from './nemesis/chance.ts';
 import type { Nemesis, FaultInjector } from './nemesis/index.ts';

@@ -8,7 +8,7 @@ import type { WriteLatencyWaterfall, WriteId } from '../../model/waterfall.ts';
 import { awaitedRepliesObstacle } from '../causes/awaited.ts';
 import type { MaybeObstacle } from '../causes/wait-obstacle.ts';
 import { processObstacle } from '../causes/obstacles.ts';
-import { CauseSearchContext } from '../causes/run-moment.ts';
+import { CauseSearchContext } from '../causes/search-context.ts';
 import type { EngineCore } from '../core.ts';
 import type { WriteEvent } from '../outcome/service.ts';
 import type { Run } from '../run/run.ts';

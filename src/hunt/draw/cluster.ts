@@ -2,9 +2,9 @@ import type { Rng } from '../../base/rng.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { ClusterSpec, StoreSpec } from '../../scenario/document/document.ts';
 import { FOUR_ZONES } from '../../scenario/library/story.ts';
-import { pick } from '../chance.ts';
-import { randomlyIncludedFields } from './maybe.ts';
-import type { RandomScenarioOutline } from './plots.ts';
+import { pick } from '../random-draws.ts';
+import { randomlyIncludedFields } from './random-fields.ts';
+import type { RandomScenarioOutline } from './outlines.ts';
 
 export const ZONES = ['az-1', 'az-2', 'az-3'] as const;
 

@@ -8,7 +8,7 @@ import { jsonSchemaText } from '../../scenario/document/json-schema.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { drawScenario } from './index.ts';
-import { RANDOM_SCENARIO_OUTLINES } from './plots.ts';
+import { RANDOM_SCENARIO_OUTLINES } from './outlines.ts';
 import { UNRANDOMIZED_SETTINGS, KNOWN_UNSAFE_SETTINGS, EXCLUDED_SETTING_VALUES } from './settings.ts';
 
 const DRAWN = RANDOM_SCENARIO_OUTLINES.flatMap((plot) =>

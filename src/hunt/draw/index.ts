@@ -4,8 +4,8 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { scenarioFromDefinition } from '../../scenario/library/story.ts';
 import { drawCluster } from './cluster.ts';
 import { drawWorkloads } from './load.ts';
-import type { RandomScenarioOutline } from './plots.ts';
-import { withRareFeatures } from './rarities.ts';
+import type { RandomScenarioOutline } from './outlines.ts';
+import { withRareFeatures } from './rare-features.ts';
 import { drawRegionChurn, drawMigrationCommands } from './script.ts';
 import {
   drawLoweredServerLimits,

@@ -12,10 +12,10 @@ import { DEFAULT_MIXED } from '../../scenario/workloads/mixed.ts';
 import { DEFAULT_RANGES } from '../../scenario/workloads/ranges.ts';
 import { DEFAULT_READS, type ReadsWorkload } from '../../scenario/workloads/reads.ts';
 import { DEFAULT_YCSB } from '../../scenario/workloads/ycsb.ts';
-import { pick } from '../chance.ts';
+import { pick } from '../random-draws.ts';
 import { ZONES } from './cluster.ts';
-import { randomlyIncludedFields } from './maybe.ts';
-import type { RandomScenarioOutline } from './plots.ts';
+import { randomlyIncludedFields } from './random-fields.ts';
+import type { RandomScenarioOutline } from './outlines.ts';
 
 /**
  * Draws the workloads of a random scenario. They have no end time: the fault injector ends them when its faults end, and varies the pace of

@@ -1,8 +1,8 @@
 import type { Rng } from '../../base/rng.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
 import type { ClusterSpec, PlacementSpec } from '../../scenario/document/document.ts';
-import { pick } from '../chance.ts';
-import { randomlyIncludedFields } from './maybe.ts';
+import { pick } from '../random-draws.ts';
+import { randomlyIncludedFields } from './random-fields.ts';
 
 /**
  * Draws placement rules: the default rule, and a group that overrides it for some keys with a leader in a given zone, followers, and

@@ -3,7 +3,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document.ts';
 import { scenarioFromDefinition } from '../../scenario/library/story.ts';
 import { DEFAULT_RANGES } from '../../scenario/workloads/ranges.ts';
-import { pick } from '../chance.ts';
+import { pick } from '../random-draws.ts';
 import { drawRaceCommands } from '../incidents/race.ts';
 import { ZONES } from './cluster.ts';
 import { drawLoweredServerLimits, withRandomConfig } from './settings.ts';

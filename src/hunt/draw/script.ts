@@ -2,8 +2,8 @@ import type { Rng } from '../../base/rng.ts';
 import { UNDO_MODES } from '../../model/recovery.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { RegionChurnSpec, ScenarioCommand } from '../../scenario/document/document.ts';
-import { pick } from '../chance.ts';
-import type { RandomScenarioOutline } from './plots.ts';
+import { pick } from '../random-draws.ts';
+import type { RandomScenarioOutline } from './outlines.ts';
 
 const BACKUP = 's3://backup/a';
 

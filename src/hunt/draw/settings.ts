@@ -7,7 +7,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import { FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { validate } from '../../scenario/document/validate.ts';
-import { pick } from '../chance.ts';
+import { pick } from '../random-draws.ts';
 
 type Groups<T> = Record<string, Readonly<Record<string, T>>>;
 

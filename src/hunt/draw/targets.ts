@@ -5,10 +5,10 @@ import { BARRIER_RPCS, COMMIT_SCOPES, type StreamingSpec } from '../../model/str
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ChangefeedSpec, ClusterSpec } from '../../scenario/document/document.ts';
 import { streamingClusterSpec, MATERIALIZED_VIEWS } from '../../scenario/library/streaming-parts.ts';
-import { pick } from '../chance.ts';
+import { pick } from '../random-draws.ts';
 import { ZONES } from './cluster.ts';
-import { randomlyIncludedFields } from './maybe.ts';
-import type { RandomScenarioOutline } from './plots.ts';
+import { randomlyIncludedFields } from './random-fields.ts';
+import type { RandomScenarioOutline } from './outlines.ts';
 
 /** Draws a cluster's captures and changefeeds, and the targets that they write to. */
 export function drawChangefeedsAndSinks(plot: RandomScenarioOutline, rng: Rng): Partial<ClusterSpec> {

@@ -1,8 +1,8 @@
 import type { Action } from '../../model/command.ts';
 import { captureProcess, type ProcessId } from '../../model/ids.ts';
 import { parseSinkUri, sinkServerOf } from '../../model/sink-uri.ts';
-import { logUniformUs, pick } from '../chance.ts';
-import type { FaultInjectionTarget } from './site.ts';
+import { logUniformUs, pick } from '../random-draws.ts';
+import type { FaultInjectionTarget } from './target.ts';
 
 /** A temporary fault: the actions that begin it, and those that end it. */
 export interface TemporaryFault {

@@ -4,10 +4,10 @@ import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { sortCommands } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
-import { logUniformUs, pick } from '../chance.ts';
+import { logUniformUs, pick } from '../random-draws.ts';
 import { drawTemporaryFault } from './faults.ts';
 import { drawOperation, regionOperations } from './operations.ts';
-import { drawFaultInjectionTarget, type FaultInjectionTarget } from './site.ts';
+import { drawFaultInjectionTarget, type FaultInjectionTarget } from './target.ts';
 
 /** Draws the commands of an incident (an operation, a fault, or both), with times relative to the first command. */
 type Incident = (place: FaultInjectionTarget) => readonly ScenarioCommand[];

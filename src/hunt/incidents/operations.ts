@@ -3,8 +3,8 @@ import type { Action } from '../../model/command.ts';
 import { captureProcess } from '../../model/ids.ts';
 import { REPLICA_READS } from '../../model/reads.ts';
 import { firstBankWorkload, readWorkloadsOf } from '../../scenario/workloads/traits.ts';
-import { logUniformUs, pick } from '../chance.ts';
-import type { FaultInjectionTarget } from './site.ts';
+import { logUniformUs, pick } from '../random-draws.ts';
+import type { FaultInjectionTarget } from './target.ts';
 
 /** The actions, in order, that make up one operation of an operator or a client. */
 type Operation = readonly Action[];

@@ -3,10 +3,10 @@ import type { Action } from '../../model/command.ts';
 import type { SimTime } from '../../model/time.ts';
 import { sortCommands } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
-import { logUniformUs, pick } from '../chance.ts';
+import { logUniformUs, pick } from '../random-draws.ts';
 import { drawTemporaryFault } from './faults.ts';
 import { regionOperations } from './operations.ts';
-import { drawFaultInjectionTarget, type FaultInjectionTarget } from './site.ts';
+import { drawFaultInjectionTarget, type FaultInjectionTarget } from './target.ts';
 
 /**
  * Generates random operations on neighbouring Regions, during up to three overlapping faults that are all healed at the end. Times count

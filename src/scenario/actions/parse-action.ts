@@ -10,7 +10,7 @@ import { ACTION_SCHEMAS } from './shapes.ts';
 import type { ActionParam } from './index.ts';
 import { ACTIONS, actionSpec } from './index.ts';
 import { LIMITS } from '../document/limits.ts';
-import { didYouMean } from '../nearest.ts';
+import { didYouMean } from '../nearest-spelling.ts';
 import { formatIssue } from '../document/schema-parts.ts';
 import { dropSecrets } from '../document/secrets.ts';
 import type { Token } from './tokens.ts';

@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { meetsConstraints } from '../../model/placement/labels.ts';
 import { type PlacementRule, replicaCountOf } from '../../model/placement/rules.ts';
 import { storesWithCities } from '../document/cities.ts';

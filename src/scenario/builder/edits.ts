@@ -6,7 +6,7 @@ import { sortCommands } from '../document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import { parseEditedScenario } from '../document/parse.ts';
-import { omitDefaults } from '../document/sparse.ts';
+import { omitDefaults } from '../document/omit-defaults.ts';
 import { addCityFailure, setCityDistance, moveZoneToCity } from './cities.ts';
 import { cityPlacementOf, setCityReplicas, setLeaderCity, syncCityRules } from './city-rules.ts';
 import { setZoneDistance, setDistance } from './distances.ts';

@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { firstBankWorkload, readWorkloadsOf } from '../workloads/traits.ts';
 import type { ScenarioEdit } from './edits.ts';

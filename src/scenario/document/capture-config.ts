@@ -2,7 +2,7 @@ import type { SystemConfig } from '../../model/config.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { FAST_TIMERS_SPEEDUP } from '../../model/timers.ts';
 import type { ScenarioDoc } from './document.ts';
-import { usesRawKeys } from './raw-delays.ts';
+import { usesRawKeys } from './rawkv-lag.ts';
 import { timersInUseOf } from './timers.ts';
 
 /** TiCDC's minimum wait after a capture's lease has ended (tiflow: pkg/orchestrator/reactor_state.go, defaultCaptureRemoveTTL). */

@@ -48,8 +48,8 @@ export function headlessEndTime({ commands, untilUs, config }: ScenarioDoc, mome
 }
 
 /**
- * Returns the time that a link to a run with `continueRun` must name, so that a command-line replay ends at its `untilUs`. Null for any
- * other run.
+ * Returns the time that a link to a run with `continueRun` must name, so that a command-line replay ends at its `untilUs`. A replay
+ * never ends before its last command has had time to settle, so an earlier end also needs `--until`. Null for any other run.
  */
 export function linkTimeToReplayWholeRun({ commands, untilUs, config }: ScenarioDoc): SimTime | null {
   return commands.some(isContinueRunCommand) ? Math.max(0, untilUs - settleTimeUs(config)) : null;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from './defaults.ts';
 import { parseScenario } from './parse.ts';
-import { omitDefaults } from './sparse.ts';
+import { omitDefaults } from './omit-defaults.ts';
 
 test.each([
   [{ keepaliveTimeoutUs: 1_300_000 }, FAST_TIMERS_CONFIG.net],

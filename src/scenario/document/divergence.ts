@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { MIN_OBSERVATION_US } from '../../model/experiment.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';

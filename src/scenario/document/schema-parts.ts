@@ -4,7 +4,7 @@ import { filterRuleError } from '../../model/table-filter.ts';
 import { parseDuration } from '../../model/time.ts';
 import { LIMITS } from './limits.ts';
 import { pathText } from './path-text.ts';
-import { didYouMean } from '../nearest.ts';
+import { didYouMean } from '../nearest-spelling.ts';
 
 /**
  * The small schemas that documents and actions are built from. Each error says what was expected. The functions that build them are marked

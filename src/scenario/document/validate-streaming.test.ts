@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { libraryDoc } from '../library/index.ts';
-import { setScenarioFields } from './set.ts';
+import { setScenarioFields } from './set-fields.ts';
 
 function problem(assignment: string): string {
   const set = setScenarioFields(must(libraryDoc('ckpt-global-vs-partial'), 'story'), [assignment]);

@@ -3,7 +3,7 @@ import { DEFAULT_SINK, writesToTikv } from '../../model/sink-uri.ts';
 import type { ScenarioDoc } from './document.ts';
 import { LIMITS } from './limits.ts';
 import { parseAction } from '../actions/parse-action.ts';
-import { didYouMean } from '../nearest.ts';
+import { didYouMean } from '../nearest-spelling.ts';
 import { RULE_IDS, RULES } from '../rules/index.ts';
 import { expectedError, firstDuplicate, pathText } from './path-text.ts';
 import { clusterProblemOf } from './validate-cluster.ts';

@@ -39,7 +39,7 @@ describe('changes as text', () => {
   });
 });
 
-describe('withChanges', () => {
+describe('applyVariantChanges', () => {
   it('switches rules, sets fields and adds commands in order', () => {
     const changed = applyVariantChanges(scenario, {
       set: ['workload.threads=3'],

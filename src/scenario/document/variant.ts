@@ -7,9 +7,9 @@ import type { ScenarioDoc } from './document.ts';
 import { LIMITS } from './limits.ts';
 import { parseScenario } from './parse.ts';
 import { withRuleSwitched } from '../rules/index.ts';
-import { setScenarioFields } from './set.ts';
+import { setScenarioFields } from './set-fields.ts';
 import { whySinkIsUnfit } from './sinks.ts';
-import { omitDefaults } from './sparse.ts';
+import { omitDefaults } from './omit-defaults.ts';
 
 /**
  * The changes that make a variant of a scenario for comparison. The seed and the length stay the same unless `set` names them, so that both

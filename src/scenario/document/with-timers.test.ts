@@ -9,7 +9,7 @@ import { DEFAULT_CONFIG } from './defaults.ts';
 import type { ScenarioDoc } from './document.ts';
 import { LIMITS } from './limits.ts';
 import { parseScenario } from './parse.ts';
-import { omitDefaults } from './sparse.ts';
+import { omitDefaults } from './omit-defaults.ts';
 import { timersInUseOf, timersReport } from './timers.ts';
 import type { VariantChanges } from './variant.ts';
 import { NO_VARIANT_CHANGES, applyVariantChanges } from './variant.ts';

@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { addedCommandIndexes, absentCommandPredicate } from '../document/commands.ts';
 import type { OriginalScenario } from '../document/commands.ts';
 import type { ScenarioDoc } from '../document/document.ts';

@@ -1,6 +1,6 @@
 import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { PartialDisplayChoices } from './choices.ts';
+import type { PartialDisplayChoices } from './display-choices.ts';
 import type { LinkFingerprint } from './fingerprint.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { ok, type Result } from '../../base/result.ts';
 import type { ScenarioDoc } from '../document/document.ts';
-import { setScenarioFields } from '../document/set.ts';
+import { setScenarioFields } from '../document/set-fields.ts';
 import { withRuleSwitched } from './index.ts';
 import type { RuleSpec } from './rule.ts';
 

@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { US_PER_MS, US_PER_S, type SimTime } from '../../model/time.ts';
 import type { PlottedFigurePair, CurveKind } from '../../model/trade-off.ts';
 import { withoutTimestampCache } from '../document/baselines.ts';

@@ -7,7 +7,7 @@ import { formatAction, formatSeconds } from '../actions/index.ts';
 import { isCaptureFaultOrRepair } from '../document/baselines.ts';
 import { isContinueRunCommand } from '../document/continuation.ts';
 import type { ScenarioDoc } from '../document/document.ts';
-import { setScenarioFields } from '../document/set.ts';
+import { setScenarioFields } from '../document/set-fields.ts';
 import meanings from './meanings.json' with { type: 'json' };
 import { variableSinkUriParams } from './sink-fields.ts';
 

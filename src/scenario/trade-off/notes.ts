@@ -1,6 +1,6 @@
 import { ineffectiveParamChanges } from '../../model/sink-advice.ts';
 import { US_PER_S } from '../../model/time.ts';
-import type { TradeOffRemark } from '../../model/words/point.ts';
+import type { TradeOffRemark } from '../../model/words/trade-off.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import type { VaryPlan } from './plan.ts';
 

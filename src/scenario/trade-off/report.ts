@@ -7,7 +7,7 @@ import {
   type PointResult,
 } from '../../model/trade-off.ts';
 import { linkTimeToReplayWholeRun } from '../document/continuation.ts';
-import { rawKvLagSourcesOf } from '../document/raw-delays.ts';
+import { rawKvLagSourcesOf } from '../document/rawkv-lag.ts';
 import { runAddress, writeAddress } from '../link/address.ts';
 import { NO_VIEWPOINT } from '../link/viewpoint.ts';
 import type { PlannedChartPoint, VaryPlan } from './plan.ts';

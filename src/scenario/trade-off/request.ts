@@ -6,11 +6,11 @@ import {
   type PlottedFigurePair,
   type PlottedFigureId,
 } from '../../model/trade-off.ts';
-import type { TradeOffRemark } from '../../model/words/point.ts';
+import type { TradeOffRemark } from '../../model/words/trade-off.ts';
 import { formatSeconds } from '../actions/index.ts';
 import { LIMITS } from '../document/limits.ts';
 import { shellQuote, splitWords } from '../document/variant.ts';
-import { didYouMean } from '../nearest.ts';
+import { didYouMean } from '../nearest-spelling.ts';
 import { fieldText, isTimeField } from './fields.ts';
 
 /** A request for a trade-off, as given by the flags of `raftide vary`. */

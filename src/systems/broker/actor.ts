@@ -6,7 +6,7 @@ import type { SinkPartitionProgress } from '../../model/frame.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Actor, ActorContext, Message, QueuedWork } from '../../sim/actor.ts';
-import { injectedWriteError } from '../../sim/refusal.ts';
+import { injectedWriteError } from '../../sim/write-errors.ts';
 import { bytesOf, HEADER_BYTES } from './msg.ts';
 import type {
   BrokerMessage,

@@ -1,5 +1,5 @@
 import { must } from '../../base/assert.ts';
-import { QuantileSketch } from '../../base/sketch.ts';
+import { QuantileSketch } from '../../base/quantile-sketch.ts';
 import type { AwaitedReply } from '../../model/awaited.ts';
 import type { ClientConfig, RuleSet, TxnConfig } from '../../model/config.ts';
 import { ruleOn } from '../../model/config.ts';

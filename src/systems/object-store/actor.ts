@@ -6,7 +6,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import { REDO_STORE } from '../../model/recovery.ts';
 import { TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { Actor, ActorContext, Message, QueuedWork } from '../../sim/actor.ts';
-import { injectedWriteError } from '../../sim/refusal.ts';
+import { injectedWriteError } from '../../sim/write-errors.ts';
 import type { ObjectMessage, ObjectRequest, ObjectResponse, PutObject } from './msg.ts';
 
 const HEADER_BYTES = 200;

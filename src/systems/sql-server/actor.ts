@@ -10,7 +10,7 @@ import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
 import type { Table } from '../../model/table-row.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Actor, ActorContext, Message, Timer, QueuedWork } from '../../sim/actor.ts';
-import { injectedWriteError } from '../../sim/refusal.ts';
+import { injectedWriteError } from '../../sim/write-errors.ts';
 import { enqueued, nextToGrant, rowsOf } from './locks.ts';
 import type { LockQueue, RowLocks } from './locks.ts';
 import type { ExecuteDdl, ExecuteTxn, ExecuteTxnResponse, SqlError, SqlRequest, TxnRequest } from './msg.ts';

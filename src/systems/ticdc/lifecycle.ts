@@ -1,4 +1,4 @@
-import { isNoOpChange } from '../../base/already-has.ts';
+import { isNoOpChange } from '../../base/no-op-change.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { GcManager } from './gc-manager.ts';

@@ -1,6 +1,6 @@
 import SortedBTree from 'sorted-btree';
 import { NORMALISE_LAYOUT_METHOD } from '../../base/normalise.ts';
-import { SharedAcrossCopies } from '../../base/shared.ts';
+import { SharedAcrossCopies } from '../../base/shared-across-copies.ts';
 import type { StringPool } from '../../base/string-pool.ts';
 import { NEVER, Writes } from './writes.ts';
 

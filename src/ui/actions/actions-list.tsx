@@ -14,10 +14,10 @@ import { showTool, showView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { hasSorter } from '../subjects/sorter-key.ts';
 import { Menu, MenuItem, MenuLabel, MenuSeparator } from '../widgets/menu.tsx';
-import { useRealIds } from '../widgets/use-ids.ts';
-import { GroupedActionMenuItems } from './offer-groups.tsx';
-import { ActionMenuItems } from './offer-items.tsx';
-import { clientActionVerbs, runActionButtonVerb } from './take-verb.ts';
+import { useRealIds } from '../widgets/use-real-ids.ts';
+import { GroupedActionMenuItems } from './grouped-menu-items.tsx';
+import { ActionMenuItems } from './action-menu-items.tsx';
+import { clientActionVerbs, runActionButtonVerb } from './action-button-verbs.ts';
 
 const GROUPS = ['messages', 'reads', 'regions', 'processes', 'faults', 'data'] as const;
 /** A narrower window may have no room for the menu on either side of the pointer. */

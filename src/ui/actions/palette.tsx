@@ -9,7 +9,7 @@ import { isRedundantAction } from '../offers/redundant.ts';
 import { refTo } from '../base/refs.ts';
 import { TOOL_SHORTCUT_KEYS } from '../base/tool-keys.ts';
 import { resizeDock } from '../state/dock-height.ts';
-import { canOpenWaterfall, explainSlowestWrite, explainWorstLag } from '../state/explain.ts';
+import { canOpenWaterfall, explainSlowestWrite, explainWorstLag } from '../state/open-waterfall.ts';
 import { huntFailuresInOpenScenario, openBuilder, openFailureHunt } from '../state/navigate.ts';
 import { RANDOM_SCENARIO_HUNT } from '../state/screen.ts';
 import { usePage } from '../state/context.ts';
@@ -18,10 +18,10 @@ import type { Page } from '../state/page.ts';
 import { showTool, toggleDock } from '../state/tools.ts';
 import { THEME_CHOICES } from '../theme/theme.ts';
 import { LANGUAGES, say, translateStory } from '../strings/index.ts';
-import { PaletteSearchDialog } from './choice-list.tsx';
-import { type CommandPaletteRow, paletteRowForAction, paletteRowsForActionKinds } from './choices.ts';
-import { runActionOrOpenForm } from './take-offer.ts';
-import { allActionButtonVerbs, runActionButtonVerb } from './take-verb.ts';
+import { PaletteSearchDialog } from './palette-search-dialog.tsx';
+import { type CommandPaletteRow, paletteRowForAction, paletteRowsForActionKinds } from './palette-rows.ts';
+import { runActionOrOpenForm } from './run-action-or-open-form.ts';
+import { allActionButtonVerbs, runActionButtonVerb } from './action-button-verbs.ts';
 
 /** The command palette: a searchable list of the actions and page commands at the moment it opens. It also accepts any action typed as text. */
 export function CommandPalette() {

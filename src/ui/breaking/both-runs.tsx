@@ -2,9 +2,9 @@ import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { RunIllustration, RuleComparisonSides } from './run-both.ts';
 import { say } from '../strings/index.ts';
-import { StoryDiagram } from '../pictures/subject-picture.tsx';
+import { StoryDiagram } from '../pictures/story-diagram.tsx';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
-import { ExpectedVersusFoundView } from '../causes/receipt-mark.tsx';
+import { ExpectedVersusFoundView } from '../causes/expected-versus-found-view.tsx';
 import { WaitChainPicture } from './wait-chain-picture.tsx';
 import './breaking.css';
 

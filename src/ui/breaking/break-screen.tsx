@@ -14,7 +14,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { say, translateRule, translateStory } from '../strings/index.ts';
 import { cssScaleUnitStyle, useDisplayMode } from '../widgets/use-display-mode.ts';
 import './breaking.css';
-import { BROWSER_PAGE_ENVIRONMENT } from '../state/page-host.ts';
+import { BROWSER_PAGE_ENVIRONMENT } from '../state/page-environment.ts';
 import { RunsWithAndWithoutRule } from './both-runs.tsx';
 import { LeaveButton, NextButton } from './foot-buttons.tsx';
 import {

@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 import { usePage, useUi } from '../state/context.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ms } from '../../model/fork-testing.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { valueEqualityEvidence } from '../causes/receipt-data.ts';
+import { valueEqualityEvidence } from '../causes/evidence-data.ts';
 import { stripMarkup } from '../narration/markup.ts';
 import { failureHeadline } from './headline.ts';
 import { makeTestBrokenRuleResult, makeTestFork } from './testing.ts';

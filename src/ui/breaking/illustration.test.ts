@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ms, testViolation } from '../../model/fork-testing.ts';
-import type { EvidenceQuery } from '../causes/receipt.ts';
+import type { EvidenceQuery } from '../causes/evidence-query.ts';
 import type { StoryDiagramSubject } from '../subjects/subject.ts';
 import { chooseIllustration } from './illustration.ts';
 

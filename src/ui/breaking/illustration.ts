@@ -1,7 +1,7 @@
 import type { TimedViolation } from '../../model/fork.ts';
 import type { SimTime } from '../../model/time.ts';
-import { isProgressViolation } from '../causes/receipt-promises.ts';
-import type { EvidenceQuery } from '../causes/receipt.ts';
+import { isProgressViolation } from '../causes/evidence-order.ts';
+import type { EvidenceQuery } from '../causes/evidence-query.ts';
 import { pictureHasTrait } from '../subjects/for-story.ts';
 import type { StoryDiagramSubject } from '../subjects/subject.ts';
 

@@ -6,7 +6,7 @@ import type { BrokenRuleResult } from './run-both.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 import { usePage } from '../state/context.ts';
 import { tell } from '../strings/index.ts';
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isScenarioForRule, withAndWithoutRule } from '../../scenario/rules/with-and-without.ts';
 import type { UiState } from '../state/store.ts';

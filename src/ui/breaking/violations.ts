@@ -2,8 +2,8 @@ import type { Outcome } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { isOrderViolation } from '../causes/receipt-promises.ts';
-import { evidenceKindForViolation } from '../causes/receipt.ts';
+import { isOrderViolation } from '../causes/evidence-order.ts';
+import { evidenceKindForViolation } from '../causes/evidence-query.ts';
 import { VIOLATION_GRACE_US } from '../../model/fork.ts';
 import type { TimedViolation } from '../../model/fork.ts';
 

@@ -8,7 +8,7 @@ import { CATALOGUE, STORY_TOPICS } from '../../scenario/library/catalogue.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { scenarioSummarySentence } from './sentence.ts';
 import { BuilderSession } from './session.ts';
-import { nextStepFrom, RUN_LENGTHS_US } from './steps.ts';
+import { nextStepFrom, RUN_LENGTHS_US } from './value-steps.ts';
 import { widthInLetters, seconds } from '../strings/format.ts';
 import { EXPLAIN_ANY_VIOLATION } from '../../scenario/link/viewpoint.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -24,7 +24,7 @@ import { cssScaleUnitStyle, useDisplayMode, useWindowSize } from '../widgets/use
 import { BuilderContext, useBuilder } from './context.ts';
 import { ChangefeedsCard } from './changefeeds-card.tsx';
 import { WorkloadCard } from './workload-card.tsx';
-import { ScenarioJsonDialog } from './sheets.tsx';
+import { ScenarioJsonDialog } from './dialogs.tsx';
 import { Timeline } from './timeline.tsx';
 import { ZonesEditor } from './zones.tsx';
 import './builder.css';

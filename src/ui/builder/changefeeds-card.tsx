@@ -3,7 +3,7 @@ import { filterAccepts } from '../../model/table-filter.ts';
 import { sinkKindOf, CHANGEFEED_TARGETS } from '../../scenario/builder/changefeeds.ts';
 import type { ChangefeedSpec } from '../../scenario/document/document.ts';
 import { say } from '../strings/index.ts';
-import { ROUND_TRIP_STEPS_US } from './steps.ts';
+import { ROUND_TRIP_STEPS_US } from './value-steps.ts';
 import { formatRoundTrip } from '../strings/format.ts';
 import { useBuilder } from './context.ts';
 import { EditButton, RemoveButton, Slider, Stepper, Toggle } from './controls.tsx';

@@ -2,7 +2,7 @@ import { Minus, Plus, X } from 'lucide-react';
 import { type ComponentProps, useEffect, useRef, useState } from 'react';
 import { type ScenarioEdit, editRefusalOf } from '../../scenario/builder/edits.ts';
 import { say } from '../strings/index.ts';
-import { nextStepFrom, nearestStepIndex } from './steps.ts';
+import { nextStepFrom, nearestStepIndex } from './value-steps.ts';
 import { useBuilder } from './context.ts';
 
 /** A button that makes one edit of the scenario. If the edit is impossible, the button stays visible and gives the reason on hover or click. */

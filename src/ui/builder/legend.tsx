@@ -2,7 +2,7 @@ import { endsTooSoonAfterDivergence } from '../../scenario/document/divergence.t
 import { describeRunDifference } from '../narration/describe-difference.ts';
 import { say } from '../strings/index.ts';
 import { useBuilder } from './context.ts';
-import { METRIC_FORMATTERS, hasCommandsOrOutages } from './figures.ts';
+import { METRIC_FORMATTERS, hasCommandsOrOutages } from './metrics.ts';
 
 /** The legend of the builder's chart, with each metric's value now and before the last edit. */
 export function Legend() {

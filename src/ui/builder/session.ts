@@ -1,5 +1,5 @@
 import { createStore } from 'zustand/vanilla';
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { WriteAndLagWindow } from '../../model/journal.ts';
 import type { Effect, Outcome } from '../../model/outcome.ts';
 import type { ReaderReport } from '../../model/reads.ts';
@@ -12,8 +12,8 @@ import { type EditSideEffect, sideEffectOfEdit } from '../../scenario/builder/si
 import { sortCommands } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { scaleTimeToTimers, withTimers } from '../../scenario/document/with-timers.ts';
-import { significantRunDifferences } from '../state/effects.ts';
-import type { ComparedRun } from '../state/effects.ts';
+import { significantRunDifferences } from '../state/run-differences.ts';
+import type { ComparedRun } from '../state/run-differences.ts';
 import type { Page } from '../state/page.ts';
 import { EMPTY_EDIT_HISTORY, UNDO_MAX } from '../state/edit-history.ts';
 import { displayChoicesToCarryOver } from '../state/viewpoint.ts';

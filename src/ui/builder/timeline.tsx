@@ -1,6 +1,6 @@
 import { type ComponentProps, useRef, useState } from 'react';
 import { must } from '../../base/assert.ts';
-import { checkOfferedActions } from '../actions/check-offers.ts';
+import { checkOfferedActions } from '../actions/check-offered-actions.ts';
 import { clamp } from '../base/geometry.ts';
 import { withZoneNames } from '../base/zone-name.ts';
 import { withDisplayNames } from '../../model/log.ts';
@@ -13,7 +13,7 @@ import {
   type FaultChipMenuItem,
   faultChipMenuItems,
   offeredActionsForFaultChip,
-} from './faults.ts';
+} from './fault-chips.ts';
 import { seconds, sentenceCase } from '../strings/format.ts';
 import { timeAtX, xOfTime } from '../chart/time-scale.ts';
 import { commandLabel } from '../state/command-labels.ts';
@@ -27,7 +27,7 @@ import { useBuilder } from './context.ts';
 import { TimelineCommandFlag, FlagMenuItems, SNAP_GRID_US } from './flag.tsx';
 import { layoutFlags } from './layout-flags.ts';
 import { LastEditSummary, Legend } from './legend.tsx';
-import { AddActionSearch } from './more-actions.tsx';
+import { AddActionSearch } from './add-action-search.tsx';
 import { useTimeDrag } from './use-time-drag.ts';
 
 const OFFERS_SHOWN = 80;

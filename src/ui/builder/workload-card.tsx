@@ -4,7 +4,7 @@ import { type ScenarioEdit, editRefusalOf } from '../../scenario/builder/edits.t
 import { workloadPresetOf, WORKLOAD_PRESETS, readPercentOf } from '../../scenario/builder/load.ts';
 import { nonReadWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import { say } from '../strings/index.ts';
-import { PERCENT_STEPS, REGION_COUNT_STEPS, THREAD_STEPS } from './steps.ts';
+import { PERCENT_STEPS, REGION_COUNT_STEPS, THREAD_STEPS } from './value-steps.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { cityName } from './city-name.ts';
 import { useBuilder } from './context.ts';

@@ -11,7 +11,7 @@ import type { ScenarioEdit } from '../../scenario/builder/edits.ts';
 import type { City } from '../../scenario/document/cities.ts';
 import { roundTripUs } from '../../scenario/document/distances.ts';
 import { readWorkloadsOf } from '../../scenario/workloads/traits.ts';
-import { ROUND_TRIP_STEPS_US } from './steps.ts';
+import { ROUND_TRIP_STEPS_US } from './value-steps.ts';
 import { formatRoundTrip } from '../strings/format.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { useUi } from '../state/context.ts';
@@ -19,8 +19,8 @@ import { say } from '../strings/index.ts';
 import { cityName } from './city-name.ts';
 import { useBuilder } from './context.ts';
 import { EditButton, RemoveButton, Stepper, useSlider } from './controls.tsx';
-import { ReadClientItem } from './reader.tsx';
-import { ZoneRoundTripsDialog } from './sheets.tsx';
+import { ReadClientItem } from './read-client-item.tsx';
+import { ZoneRoundTripsDialog } from './dialogs.tsx';
 
 /** With more Regions than this, a store shows counts of its replicas and leaders instead of a cell for each Region. */
 const CELLS_MAX = 12;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { FaultStatement } from '../../model/words/faults.ts';
 import { testFrame } from '../base/testing.ts';
-import { statusNotesInFrame } from './notes.ts';
+import { statusNotesInFrame } from './status-notes.ts';
 
 function notes(faults: readonly FaultStatement[], isReconnecting: boolean) {
   const links = [

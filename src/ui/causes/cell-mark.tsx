@@ -2,8 +2,8 @@ import { Lock } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import type { Font } from '../base/text-width.ts';
-import { VoteDots } from './dots.tsx';
-import type { VoteDot } from './dots.tsx';
+import { VoteDots } from './vote-dots.tsx';
+import type { VoteDot } from './vote-dots.tsx';
 
 /** A replica cell shorter than this has no room for a timer's bar below its text. */
 const BAR_BELOW_PX = 21;

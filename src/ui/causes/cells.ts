@@ -2,9 +2,9 @@ import type { Frame, PeerRow } from '../../model/frame.ts';
 
 import { storesById } from '../base/lookup.ts';
 import type { ReplicaCellMark } from './cell-mark.tsx';
-import { voterAnswerCellMark, quorumTallyCellMark } from './count.ts';
-import { lineToRootCause } from './line.ts';
-import type { RootCauseLine } from './line.ts';
+import { voterAnswerCellMark, quorumTallyCellMark } from './quorum-marks.ts';
+import { lineToRootCause } from './root-cause-line.ts';
+import type { RootCauseLine } from './root-cause-line.ts';
 import { timerCellMark } from './timer.ts';
 
 export type BlockingLock = NonNullable<RootCauseLine['lock']>;

@@ -1,9 +1,9 @@
-import { shortValue } from '../base/short.ts';
+import { shortValue } from '../base/short-text.ts';
 import { fitTextToWidth, textWidth } from '../base/text-width.ts';
 import { say } from '../strings/index.ts';
 import { isEntryUnapplied, type LogPicture, type LogRow, type LogSlot } from '../subjects/log.ts';
 import { regionChangeOf, type ReplicaLogEntry, type KeyWrite } from '../subjects/replicas.ts';
-import { useRealIds } from '../widgets/use-ids.ts';
+import { useRealIds } from '../widgets/use-real-ids.ts';
 import './log.css';
 
 /** The width that a log entry needs to show a short write. */

@@ -2,7 +2,7 @@ import type { TimerRow } from '../../model/waits.ts';
 import { formatLongDuration } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { ReplicaCellMark } from './cell-mark.tsx';
-import { shortKey } from '../base/short.ts';
+import { shortKey } from '../base/short-text.ts';
 
 /** Formats a timer's remaining time, as `0.25 s`. Below 10 s it has two decimals, which distinguish the timers of one election. */
 export function formatTimeLeft({ leftUs }: TimerRow): string {

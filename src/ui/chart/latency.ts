@@ -6,7 +6,7 @@ import type { SimTime } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { PlotLayer, Sample } from './chart.ts';
-import { tooltipFormatter } from './readout.ts';
+import { tooltipFormatter } from './tooltip.ts';
 import { lagPointsToSamples } from './samples.ts';
 import { gapLayers, oldestWaitingWriteStart } from './service-gaps.ts';
 

@@ -6,7 +6,7 @@ import { TS_ZERO } from '../../model/ts.ts';
 import type { CanvasContext } from '../base/canvas.ts';
 import { rect } from '../base/geometry.ts';
 import { testFrame } from '../base/testing.ts';
-import type { PaintContext } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/render-state.ts';
 import { INITIAL_UI_STATE } from '../state/store.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis } from './chart.ts';

@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { type SimTime, US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { type VariantChanges, NO_VARIANT_CHANGES } from '../../scenario/document/variant.ts';

@@ -13,11 +13,11 @@ import { seconds } from '../strings/format.ts';
 import type { ComparedRunResult, RunComparison } from '../state/comparison.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
-import { startComparison } from '../state/variant.ts';
+import { startComparison } from '../state/start-comparison.ts';
 import { say, tell } from '../strings/index.ts';
 import { withRealRegions } from '../subjects/imported.ts';
 import { CompareForm } from './compare-form.tsx';
-import { ComparedMetricsTable } from './compared-figures.tsx';
+import { ComparedMetricsTable } from './compared-metrics-table.tsx';
 import { exampleVariantFor } from './example.ts';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
 

@@ -3,7 +3,7 @@ import { termName } from '../strings/terms.ts';
 import type { TermId } from '../strings/terms.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import type { PopoverAnchorProps } from '../widgets/card-button.tsx';
+import type { PopoverAnchorProps } from '../widgets/popover-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 import { TERM_REFERENCES } from './references.ts';
 

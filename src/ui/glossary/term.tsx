@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { NoBreakText } from '../widgets/no-break-text.tsx';
 import type { TextOrTermPiece } from './split.ts';
 import type { TermId } from '../strings/terms.ts';
-import { PopoverButton } from '../widgets/card-button.tsx';
+import { PopoverButton } from '../widgets/popover-button.tsx';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 
 const TermCard = lazyWithPrefetch(async () => (await import('./term-card.tsx')).TermCard);

@@ -20,7 +20,7 @@ const HEAT: HeatMapWindow = {
 };
 const layout = layoutHeatMap(HEAT, 'writes', 892, 444);
 
-describe('layoutHeat', () => {
+describe('layoutHeatMap', () => {
   it('finds the cell under a point and none outside of what is known', () => {
     expect(cellIndexAt(HEAT, layout, { x: layout.x(6_000_000), y: layout.plot.y + 1 })).toEqual({
       column: 1,

@@ -5,11 +5,11 @@ import type { CountsByName, TrialSummary, FailingTrial, HuntPlan, HuntState } fr
 import { formatTimeToMs } from '../../model/time.ts';
 import { usesRandomScenarios } from './session.ts';
 import type { HuntSessionState } from './session.ts';
-import { shrunkCommandRows } from './steps.ts';
+import { shrunkCommandRows } from './command-rows.ts';
 import { commandLabel } from '../state/command-labels.ts';
 import { say, tell } from '../strings/index.ts';
-import { ExpectedVersusFoundView } from '../causes/receipt-mark.tsx';
-import { StoryDiagram } from '../pictures/subject-picture.tsx';
+import { ExpectedVersusFoundView } from '../causes/expected-versus-found-view.tsx';
+import { StoryDiagram } from '../pictures/story-diagram.tsx';
 
 /**
  * The grid that shows a dot for each trial run starts with this many cells, and grows in steps of this many. With more cells, its first row

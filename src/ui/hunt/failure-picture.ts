@@ -9,7 +9,7 @@ import {
   traceKindsToShowViolation,
   fetchViolationEvidence,
 } from '../breaking/run-both.ts';
-import type { ExpectedVersusFound } from '../causes/receipt-data.ts';
+import type { ExpectedVersusFound } from '../causes/evidence-data.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
 import { diagramSubjectFor } from '../subjects/for-story.ts';
 import { pictureDataAt } from '../subjects/picture.ts';

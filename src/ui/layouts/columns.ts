@@ -2,7 +2,7 @@ import { useEffect, useMemo, useReducer } from 'react';
 import type { LayoutWorkload, LayoutRunResult } from '../../model/layouts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { FinishedLayoutRuns } from '../../scenario/layouts/cells.ts';
-import { settingsIgnoredByLayout } from '../../scenario/layouts/dropped.ts';
+import { settingsIgnoredByLayout } from '../../scenario/layouts/ignored-settings.ts';
 import { reduceToLayout } from '../../scenario/layouts/layout.ts';
 import { presetLayout } from '../../scenario/layouts/presets.ts';
 import type { LayoutsRequest, PresetId } from '../../scenario/layouts/presets.ts';
@@ -11,7 +11,7 @@ import type { LayoutJobResult, LayoutJob } from '../../scenario/layouts/runs.ts'
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
 import { WorkerPool, workerCountForCores } from '../state/pool.ts';
-import { omitDefaults } from '../../scenario/document/sparse.ts';
+import { omitDefaults } from '../../scenario/document/omit-defaults.ts';
 
 /** A column of the comparison: one cluster layout under one load, with the results of its runs so far. */
 export interface LayoutColumn {

@@ -1,6 +1,6 @@
 import type { Frame } from '../../model/frame.ts';
-import { activeFaultLabels } from '../causes/notes.ts';
-import { useRealIds } from '../widgets/use-ids.ts';
+import { activeFaultLabels } from '../causes/status-notes.ts';
+import { useRealIds } from '../widgets/use-real-ids.ts';
 
 /** Lists the active faults as tags. Used while the cluster's picture, which normally shows the faults, is hidden. */
 export function FaultTags({ frame }: { frame: Frame | null }) {

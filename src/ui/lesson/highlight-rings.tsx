@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { inflateRect, overlaps, rect, type Rect } from '../base/geometry.ts';
 import { refsDrawnForEntity } from '../base/refs.ts';
 import { rectStyle } from '../stage/stage-button.tsx';

@@ -1,11 +1,11 @@
 import { RotateCcw } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { isPressed, buttonLabelsOf, type ExerciseButton } from '../../scenario/library/lessons/switches.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { goToLessonStop } from '../state/lesson-moves.ts';
 import { isUserActingInLesson } from '../state/lesson.ts';
-import { canPressLessonSwitch, pressLessonSwitch } from '../state/your-turn.ts';
+import { canPressLessonSwitch, pressLessonSwitch } from '../state/lesson-exercise.ts';
 import { say, translateStory } from '../strings/index.ts';
 import './switches.css';
 

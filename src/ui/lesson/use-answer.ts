@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { fillPlaceholders } from '../../scenario/library/lessons/answer.ts';
 import { markUpCaption } from '../narration/markup.ts';
@@ -7,7 +7,7 @@ import { playbackRateAt } from '../narration/pace.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { lessonStopForText, type Lesson } from '../state/lesson.ts';
 import { playbackSpeedRangesOf } from '../state/story-pace.ts';
-import { currentExerciseFeedback } from '../state/your-turn.ts';
+import { currentExerciseFeedback } from '../state/lesson-exercise.ts';
 import { translateStory } from '../strings/index.ts';
 
 /**

@@ -11,7 +11,7 @@ import {
   type Lesson,
 } from '../state/lesson.ts';
 import { say, translateStory } from '../strings/index.ts';
-import { useRealIds } from '../widgets/use-ids.ts';
+import { useRealIds } from '../widgets/use-real-ids.ts';
 import { isFullScreen } from '../base/full-screen.ts';
 
 /**

@@ -58,7 +58,7 @@ const STORY = diagram([
   timer(5, 'a', 30),
 ]);
 
-describe('causalityOf', () => {
+describe('causalRelationsOfItem', () => {
   it('follows causes to the root and effects to the end', () => {
     const { causes, effects } = causalRelationsOfItem(STORY, 2) ?? { causes: [], effects: new Set() };
     expect(causes).toEqual([1, 2]);

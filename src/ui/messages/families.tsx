@@ -3,7 +3,7 @@ import { usePage, useUi } from '../state/context.ts';
 import type { MessageFamily } from '../../model/frame.ts';
 import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
-import type { PopoverAnchorProps } from '../widgets/card-button.tsx';
+import type { PopoverAnchorProps } from '../widgets/popover-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 import { coloursFor } from '../widgets/canvas-layer.tsx';
 

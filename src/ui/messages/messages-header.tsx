@@ -6,7 +6,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { DIAGRAM_TIME_SPANS_US } from '../state/diagram.ts';
 import { formatAxisTickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { PopoverButton } from '../widgets/card-button.tsx';
+import { PopoverButton } from '../widgets/popover-button.tsx';
 import { SelectionFilterChips } from '../widgets/selection-filter-chips.tsx';
 import { TimeRangeFilterChip } from '../widgets/range-chip.tsx';
 import { MessageFamiliesCard } from './families.tsx';

@@ -4,7 +4,7 @@ import { refTo } from '../base/refs.ts';
 import type { Point } from '../base/geometry.ts';
 import { serverName } from '../base/server-name.ts';
 import { say } from '../strings/index.ts';
-import { useRealIds } from '../widgets/use-ids.ts';
+import { useRealIds } from '../widgets/use-real-ids.ts';
 import { usePage } from '../state/context.ts';
 
 /** The tooltip for the message or event under the pointer. */

@@ -1,5 +1,5 @@
 import { must } from '../../base/assert.ts';
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { ActionKind } from '../../model/command.ts';
 import type { ExperimentState, UserWriteProgress } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
@@ -10,7 +10,7 @@ import type { PublishedDesignId } from '../../scenario/library/designs.ts';
 import { voterCountOf } from '../base/lookup.ts';
 import { withZoneNames, zoneName } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
-import { effectCauseTexts } from './cost-causes.ts';
+import { effectCauseTexts } from './effect-causes.ts';
 import { viewsWaitingOnSlowViewText, viewRestartsText } from './design-effects.ts';
 import { computeNodeNumberOf } from './design-verbs/views.ts';
 import type { MeasuredExperiment } from './effect.ts';
@@ -25,14 +25,14 @@ import {
 } from './effect.ts';
 import { groupCommandsByUserClick, countUserClicksInEpisode } from './episode.ts';
 import type { CommandEpisode } from './episode.ts';
-import { hasHappened } from './evidence.ts';
-import type { CommandNarrationData, ProtocolStep } from './evidence.ts';
+import { hasHappened } from './command-data.ts';
+import type { CommandNarrationData, ProtocolStep } from './command-data.ts';
 import { processLink } from './names.ts';
 import { highlightsOfCommand } from './highlights.ts';
 import type { ActionHighlights } from './highlights.ts';
 import { markUpEntityNames } from './markup.ts';
 import { messageRecoveryText } from './message-steps.ts';
-import { narrateAction } from './narration.ts';
+import { narrateAction } from './narrate-action.ts';
 import { firstElectionWon, regionsLedBy } from './outage-steps.ts';
 import { operatorCancellation } from './region-steps.ts';
 import {
@@ -42,9 +42,9 @@ import {
   describeCurrentWait,
   disasterRecoveryText,
 } from './situation.ts';
-import { enablesPdBalancing, addedStoreText } from './spare-store.ts';
-import { worstProblemOfRun, appendReadProblems } from './trouble.ts';
-import type { RunProblemTopic } from './trouble.ts';
+import { enablesPdBalancing, addedStoreText } from './added-store.ts';
+import { worstProblemOfRun, appendReadProblems } from './run-problems.ts';
+import type { RunProblemTopic } from './run-problems.ts';
 import { describeAsOneTxn, txnProgressText } from './txn-steps.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { spanMovedAgainText } from './span-steps.ts';

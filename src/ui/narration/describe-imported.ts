@@ -19,7 +19,7 @@ import {
 } from '../subjects/imported.ts';
 import { describePdOutage } from './situation.ts';
 import type { TimedSentence } from './describe-episode.ts';
-import { worstProblemOfRun } from './trouble.ts';
+import { worstProblemOfRun } from './run-problems.ts';
 
 /** A sentence names at most this many stores. Beyond that it gives their number. */
 const NAMES_MAX = 3;

@@ -1,8 +1,8 @@
 import { say } from '../strings/index.ts';
-import { hasSlowedOrFailedView, comparisonSidesOf } from '../subjects/sides.ts';
-import type { DesignComparison, ComparisonSide } from '../subjects/sides.ts';
+import { hasSlowedOrFailedView, comparisonSidesOf } from '../subjects/design-comparison.ts';
+import type { DesignComparison, ComparisonSide } from '../subjects/design-comparison.ts';
 import { comparisonSideName } from './design-table.ts';
-import { msToUs } from './format-figure.ts';
+import { msToUs } from './format-metric.ts';
 import { OVERHEAD_GOAL_PERCENT } from '../strings/en/designs.ts';
 
 /** Describes a design's result compared with its baseline, as the first sentences of a story's ending; null if nothing was measured. */

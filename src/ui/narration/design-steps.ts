@@ -6,8 +6,8 @@ import {
   expectedProtocolStep,
   firstEventSinceCommand,
   protocolStepIfFound,
-} from './evidence.ts';
-import type { CommandNarrationData, ProtocolStep } from './evidence.ts';
+} from './command-data.ts';
+import type { CommandNarrationData, ProtocolStep } from './command-data.ts';
 
 /**
  * Returns the protocol steps that follow a change of a view's speed. This file has the steps of the designs' own actions; those of an

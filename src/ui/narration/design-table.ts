@@ -1,10 +1,10 @@
 import { P99_MIN_COUNT } from '../../model/range.ts';
 import type { PublishedDesignId } from '../../scenario/library/designs.ts';
 import { say } from '../strings/index.ts';
-import { comparisonSidesOf } from '../subjects/sides.ts';
-import type { DesignComparison, ComparisonSide } from '../subjects/sides.ts';
+import { comparisonSidesOf } from '../subjects/design-comparison.ts';
+import type { DesignComparison, ComparisonSide } from '../subjects/design-comparison.ts';
 import type { FigureId } from '../../model/figure-table.ts';
-import { formatMetric } from './format-figure.ts';
+import { formatMetric } from './format-metric.ts';
 
 /** A row of a design's table: one metric, with a cell for each compared side. */
 export interface DesignComparisonRow {

@@ -1,8 +1,8 @@
 import type { StateBeforeCommand } from '../../model/experiment.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { hasHappened } from './evidence.ts';
-import type { CommandNarrationData } from './evidence.ts';
+import { hasHappened } from './command-data.ts';
+import type { CommandNarrationData } from './command-data.ts';
 import { mergeEventsOf, splitEventsOf, leaderTransferEventsOf } from './region-steps.ts';
 
 /** What the cluster diagram highlights after an action: the change in magenta, and the previous state in dashed lines. */

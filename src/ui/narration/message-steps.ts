@@ -6,7 +6,7 @@ import {
   protocolStepIfFound,
   type CommandNarrationData,
   type ProtocolStep,
-} from './evidence.ts';
+} from './command-data.ts';
 import { markUpEntityNames } from './markup.ts';
 import { clusterRecoveryProtocolSteps } from './outage-steps.ts';
 

@@ -4,7 +4,7 @@ import { storeIdOf } from '../base/server-name.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
 import { marked } from '../strings/marked.ts';
-import type { CommandNarrationData } from './evidence.ts';
+import type { CommandNarrationData } from './command-data.ts';
 import { markUpEntityNames } from './markup.ts';
 
 /** Replaces the server ids in an action's text by marked-up display names: `capture-b` becomes "capture B", as in every other sentence. */

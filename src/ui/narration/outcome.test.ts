@@ -4,7 +4,7 @@ import type { Delivery, Effect, Gap, Outcome } from '../../model/outcome.ts';
 import { outcomeWith } from '../../model/testing.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { loadLanguage } from '../strings/index.ts';
-import { outcomeTextSectionsOf } from './outcome-parts.ts';
+import { outcomeTextSectionsOf } from './outcome-sections.ts';
 import { describeRunDifference } from './describe-difference.ts';
 
 afterEach(() => loadLanguage('en'));

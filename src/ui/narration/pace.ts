@@ -1,6 +1,6 @@
 import type { UndoRecoveryRow } from '../../model/frame.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { ProtocolStep } from './evidence.ts';
+import type { ProtocolStep } from './command-data.ts';
 
 /** Each step of a protocol is shown for at least this much real time, in µs. */
 export const STEP_DISPLAY_US = 900_000;

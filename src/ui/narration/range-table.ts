@@ -4,7 +4,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { PublishedDesignId } from '../../scenario/library/designs.ts';
 import { briefDuration, bytes, formatCount, formatDecimal, secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { msToUs } from './format-figure.ts';
+import { msToUs } from './format-metric.ts';
 
 /** A row of the table of measured time ranges, with one or two values in each cell. */
 export interface TimeRangeTableRow {

@@ -7,8 +7,8 @@ import {
   expectedProtocolStep,
   firstEventSinceCommand,
   protocolStepIfFound,
-} from './evidence.ts';
-import type { CommandNarrationData, TimedEvent, ProtocolStep } from './evidence.ts';
+} from './command-data.ts';
+import type { CommandNarrationData, TimedEvent, ProtocolStep } from './command-data.ts';
 
 /** Captures that subscribe again after the same error do so within this time of each other. */
 const BURST_US = 50_000;

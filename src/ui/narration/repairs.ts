@@ -1,5 +1,5 @@
-import { isDeepEqual } from '../../base/same.ts';
-import { faultEndingCommands } from '../../hunt/healing.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
+import { faultEndingCommands } from '../../hunt/fault-repairs.ts';
 import { blocksUntilUserActs, waitNeedsUserAction, currentWaitsOf } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { Action } from '../../model/command.ts';

@@ -9,7 +9,7 @@ import { regionsById, upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import { viewsWaitingOnSlowViewText } from './design-effects.ts';
 import { markUpEntityNames } from './markup.ts';
-import { describeReadClientProblem } from './trouble.ts';
+import { describeReadClientProblem } from './run-problems.ts';
 
 /** Sentences about what is waiting in the cluster. They use only the present frame, so they are true whatever led to it. */
 

@@ -6,8 +6,8 @@ import {
   firstEventSinceCommand,
   hasHappened,
   filterNarrationRecords,
-} from './evidence.ts';
-import type { CommandNarrationData, TimedEvent, ProtocolStep } from './evidence.ts';
+} from './command-data.ts';
+import type { CommandNarrationData, TimedEvent, ProtocolStep } from './command-data.ts';
 import { spanTakeoverProtocolSteps } from './outage-steps.ts';
 
 /** Narrates the span moves that a command asked for. The TiCDC owner may move other spans for other reasons at the same time. */

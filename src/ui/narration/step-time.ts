@@ -1,5 +1,5 @@
 import { briefDuration, formatCount } from '../strings/format.ts';
-import type { ProtocolStep } from './evidence.ts';
+import type { ProtocolStep } from './command-data.ts';
 
 /** Steps closer together than this would show the same time in seconds, so their times are shown in milliseconds. */
 const CLOSE_US = 60_000;

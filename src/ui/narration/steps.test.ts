@@ -4,7 +4,7 @@ import type { Frame } from '../../model/frame.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { testFrame } from '../base/testing.ts';
-import type { CommandNarrationData } from './evidence.ts';
+import type { CommandNarrationData } from './command-data.ts';
 import { leaderTransferProtocolSteps } from './region-steps.ts';
 import { protocolStepsOfWrite } from './write-steps.ts';
 

@@ -2,7 +2,7 @@ import type { TraceEvent } from '../../model/trace.ts';
 import type { StoryId } from '../../scenario/library/catalogue.ts';
 import { say } from '../strings/index.ts';
 import { STORY_RESULT_TRACE_KINDS } from '../subjects/trace-kinds.ts';
-import type { MeasuredRun } from '../subjects/sides.ts';
+import type { MeasuredRun } from '../subjects/design-comparison.ts';
 import type { TraceFetcher } from '../subjects/subject.ts';
 
 type Answer = (run: MeasuredRun, events: readonly TraceEvent[]) => string | null;

@@ -7,7 +7,7 @@ import { commandEpisodeAt, groupCommandsIntoEpisodes } from './episode.ts';
 import { stripMarkup } from './markup.ts';
 import { narrate } from './narrate.ts';
 import type { Narrative } from './narrate.ts';
-import { traceNarrationStart } from './script.ts';
+import { traceNarrationStart } from './caption-validity.ts';
 import { latestUserWriteAt } from './write-steps.ts';
 
 /** The part of an engine that a narrator needs. */

@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { withDisplayNames } from '../../model/log.ts';
 import {
   flatCurveReasonOf,
@@ -10,7 +10,7 @@ import {
   type PointResult,
   type TradeOffPointStatus,
 } from '../../model/trade-off.ts';
-import type { TradeOffRemark } from '../../model/words/point.ts';
+import type { TradeOffRemark } from '../../model/words/trade-off.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { publishedDesignOf } from '../../scenario/library/design-of.ts';
 import { TRADE_OFF_DIALS, type TradeOffDial } from '../../scenario/trade-off/dials.ts';
@@ -19,8 +19,8 @@ import { longestRunUs, type PlannedChartPoint, type VaryPlan } from '../../scena
 import { resultOfPoint, type TradeOffRunResults } from '../../scenario/trade-off/report.ts';
 import type { VaryRequest } from '../../scenario/trade-off/request.ts';
 import { say, tell } from '../strings/index.ts';
-import { comparisonSideIdOf } from '../subjects/sides.ts';
-import { formatMetric } from './format-figure.ts';
+import { comparisonSideIdOf } from '../subjects/design-comparison.ts';
+import { formatMetric } from './format-metric.ts';
 import type { MetricComparison } from '../strings/en/trade-off.ts';
 import { marked } from '../strings/marked.ts';
 

@@ -1,7 +1,7 @@
 import type { Action, ActionOf } from '../../model/command.ts';
 import { say, tell } from '../strings/index.ts';
-import { eventsSinceCommand, expectedProtocolStep, hasHappened } from './evidence.ts';
-import type { CommandNarrationData, TimedEvent, ProtocolStep } from './evidence.ts';
+import { eventsSinceCommand, expectedProtocolStep, hasHappened } from './command-data.ts';
+import type { CommandNarrationData, TimedEvent, ProtocolStep } from './command-data.ts';
 
 type Statement = ActionOf['txnBegin' | 'txnUpdate' | 'txnCommit' | 'txnRollback'];
 

@@ -16,7 +16,7 @@ import { describeCause } from '../base/cause-text.ts';
 import { upstreamRegions, voterCountOf } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import type { CommandEpisode } from './episode.ts';
-import type { CommandNarrationData, ProtocolStep } from './evidence.ts';
+import type { CommandNarrationData, ProtocolStep } from './command-data.ts';
 
 /** The progress of the write that the cluster diagram follows step by step. Before the write has a timestamp, `stampedAt` is Infinity. */
 export interface FollowedWriteProgress extends WriteAttempt {

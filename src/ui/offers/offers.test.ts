@@ -3,7 +3,7 @@ import { formatAction } from '../../scenario/actions/index.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import type { InFlightMessageRow } from '../../model/frame.ts';
 import { testInFlightMessage, testFrame } from '../base/testing.ts';
-import { diffInspections } from './changes.ts';
+import { diffInspections } from './inspection-changes.ts';
 import type { OfferedMenuAction } from './offer.ts';
 import { isOneClickAction } from './offer.ts';
 import { allOfferedActions, offeredActionsFor } from './offers.ts';
@@ -12,7 +12,7 @@ import { actionToCheck } from './refusals.ts';
 const frame = testFrame();
 const textOf = (offer: OfferedMenuAction) => formatAction(offer.action);
 
-describe('offersFor', () => {
+describe('offeredActionsFor', () => {
   it('offers nothing that the engine could not read', () => {
     const offers = allOfferedActions(frame);
     expect(offers.length).toBeGreaterThan(20);
@@ -115,7 +115,7 @@ describe('messages', () => {
   });
 });
 
-describe('changesBetween', () => {
+describe('diffInspections', () => {
   it('lists what differs in the order of the newer one', () => {
     const inspection = (term: string, commit: string) => ({
       ref: 'region:1',

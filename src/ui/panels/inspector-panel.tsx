@@ -8,7 +8,7 @@ import { formatInspection } from '../../model/words/format-inspection.ts';
 import { capitaliseWithServerNames } from '../base/server-name.ts';
 import type { OfferedMenuAction } from '../offers/offer.ts';
 import { offeredActionsFor } from '../offers/offers.ts';
-import { diffInspections } from '../offers/changes.ts';
+import { diffInspections } from '../offers/inspection-changes.ts';
 import { refTo, regionOfRef } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, currentVocabulary } from '../strings/index.ts';
@@ -20,8 +20,8 @@ import { FollowerProgressTable } from './progress-table.tsx';
 import { QueryBox } from './query-box.tsx';
 import { RunSummary } from './run-summary.tsx';
 import { DownloadFilesButton } from './download-files-button.tsx';
-import { ActionMenuItems } from '../actions/offer-items.tsx';
-import { useRealIds } from '../widgets/use-ids.ts';
+import { ActionMenuItems } from '../actions/action-menu-items.tsx';
+import { useRealIds } from '../widgets/use-real-ids.ts';
 
 /** The inspector: the selected entity's state, what changed since the last step, and the actions available on the entity. */
 export function InspectorPanel() {

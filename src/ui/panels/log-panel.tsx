@@ -15,7 +15,7 @@ import { say, tell, eventLogText } from '../strings/index.ts';
 import { SelectionFilterChips } from '../widgets/selection-filter-chips.tsx';
 import { TimeRangeFilterChip } from '../widgets/range-chip.tsx';
 import { Switch } from '../widgets/switch.tsx';
-import { useRealIds } from '../widgets/use-ids.ts';
+import { useRealIds } from '../widgets/use-real-ids.ts';
 
 const FAMILIES: readonly string[] = [...new Set(TRACE_KINDS.map((kind) => kind.slice(0, kind.indexOf('.'))))];
 /** The log of events up to the playhead, in plain language. A click on a line seeks to its time and selects its entity. */

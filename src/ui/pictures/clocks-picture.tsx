@@ -8,7 +8,7 @@ import { say } from '../strings/index.ts';
 import type { TimestampClock, ClocksPicture as Picture } from '../subjects/clocks.ts';
 import { Arrow, Box, SvgFigure, firstFittingLabel, processTitle, Text, boldTextWidth } from './drawing.tsx';
 import type { DrawingArea } from '../base/drawing-area.ts';
-import { shortValue } from '../base/short.ts';
+import { shortValue } from '../base/short-text.ts';
 import { isMaxTsTagVisible, layoutMaxTsTag, MaxTsTag } from './max-ts-tag.tsx';
 import { timestampScaleOf, dropCrowdedItems } from './clocks-scale.ts';
 import { roleOrHealthText } from './status.ts';

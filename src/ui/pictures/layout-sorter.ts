@@ -3,7 +3,7 @@ import { encodeRawKey } from '../../model/key.ts';
 import { rangesOverlap } from '../../model/region.ts';
 import type { SorterRow, SorterView } from '../../model/sorter-view.ts';
 import { clamp, rect, type Rect, type Size } from '../base/geometry.ts';
-import { shortKey } from '../base/short.ts';
+import { shortKey } from '../base/short-text.ts';
 import type { KeyAxis } from '../stage/key-axis.ts';
 import { columnGapFor } from '../stage/layout.ts';
 import { say } from '../strings/index.ts';

@@ -8,7 +8,7 @@ import { mayWriteSpan } from '../subjects/spans.ts';
 import type { SpansPicture as Picture } from '../subjects/spans.ts';
 import { Arrow, Box, SvgFigure, processTitle, Text, boldTextWidth } from './drawing.tsx';
 import type { DrawingArea } from '../base/drawing-area.ts';
-import { tableName } from './gate-target.tsx';
+import { tableName } from './ddl-target.tsx';
 import { layoutSpans } from '../subjects/layout-spans.ts';
 import { roleOrHealthText } from './status.ts';
 

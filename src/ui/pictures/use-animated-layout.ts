@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef, useState } from 'react';
 import type { Ts } from '../../model/ts.ts';
 import { useUi } from '../state/context.ts';
 import { lessonIfOpen } from '../state/lesson.ts';
-import { BROWSER_PAGE_ENVIRONMENT } from '../state/page-host.ts';
+import { BROWSER_PAGE_ENVIRONMENT } from '../state/page-environment.ts';
 import { interpolateLayouts, type CommitHistoriesLayout } from './layout-histories.ts';
 
 const GLIDE_MS = 800;

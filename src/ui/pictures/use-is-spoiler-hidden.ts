@@ -1,5 +1,5 @@
 import type { DetailHiddenInLesson } from '../../scenario/library/staging.ts';
-import { effectiveDisplayOptions } from '../state/composition.ts';
+import { effectiveDisplayOptions } from '../state/story-view-contents.ts';
 import { useUi } from '../state/context.ts';
 
 /**

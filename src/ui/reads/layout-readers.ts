@@ -1,6 +1,6 @@
 import { clamp, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import type { StageRenderState } from '../stage/scene.ts';
+import type { StageRenderState } from '../stage/render-state.ts';
 import type { ShownReadClient } from './readers.ts';
 
 export interface PlacedReadClient {

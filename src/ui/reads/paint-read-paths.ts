@@ -10,10 +10,10 @@ import { drawDot, truncateToWidth, stroke, tracePath, penTextWidth, drawText } f
 import type { Stroke } from '../base/pen.ts';
 import { cellExtentOf } from '../stage/key-axis.ts';
 import type { StoreRowLayout } from '../stage/layout.ts';
-import type { PaintContext } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/render-state.ts';
 import { bytes } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { timestampAgeUs } from '../tide/paint-tide.ts';
+import { timestampAgeUs } from '../tide/paint-resolved-ts-view.ts';
 import { layoutReadClients } from './layout-readers.ts';
 import type { PlacedReadClient } from './layout-readers.ts';
 import { readClientsAt } from './readers.ts';

@@ -9,18 +9,18 @@ import { zoneInSentence } from '../base/zone-name.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
 import type { EaseTowardsTarget } from '../chart/easing.ts';
 import { yOfValue } from '../chart/plot.ts';
-import { tooltipFormatter } from '../chart/readout.ts';
+import { tooltipFormatter } from '../chart/tooltip.ts';
 import type { Scale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
-import { playheadValueShapes, eventMarkLayers } from '../chart/stage-notes.ts';
+import { playheadValueShapes, eventMarkLayers } from '../chart/annotations.ts';
 import { innerTicks, roundUpToNiceNumber } from '../chart/ticks.ts';
 import { xOfTime } from '../chart/time-scale.ts';
-import type { PaintContext } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/render-state.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
 import { briefDuration, seconds, secondsWithTenths, formatAxisTickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { timestampAgeUs } from '../tide/paint-tide.ts';
+import { timestampAgeUs } from '../tide/paint-resolved-ts-view.ts';
 import {
   requestedStalenessUs,
   isReadClientUnanswered,

@@ -6,8 +6,8 @@ import { maxTs, minTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { regionsById, storesById } from '../base/lookup.ts';
 import type { BlockingLock } from '../causes/cells.ts';
-import { lineToRootCause } from '../causes/line.ts';
-import type { RootCauseLine } from '../causes/line.ts';
+import { lineToRootCause } from '../causes/root-cause-line.ts';
+import type { RootCauseLine } from '../causes/root-cause-line.ts';
 import type { KeyAxisColumn } from '../stage/key-axis.ts';
 import type { StageLayout } from '../stage/layout.ts';
 

@@ -6,7 +6,7 @@ import { rect } from '../base/geometry.ts';
 import { ChartSvg } from '../chart/chart-svg.tsx';
 import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
 import { linearScale } from '../chart/scales.ts';
-import { ChartScrubber } from '../chart/seeker.tsx';
+import { ChartScrubber } from '../chart/chart-scrubber.tsx';
 import { roundedPanelShape } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { roundUpToNiceNumber } from '../chart/ticks.ts';

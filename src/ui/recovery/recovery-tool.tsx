@@ -5,7 +5,7 @@ import { formatTimeToMs } from '../../model/time.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { LossChart } from './loss-chart.tsx';
-import { useDisasterForecasts, useSimulatedRecoveries } from './use-drill.ts';
+import { useDisasterForecasts, useSimulatedRecoveries } from './use-simulated-disaster.ts';
 import { Watermarks } from './watermarks.tsx';
 import { RecoveryMethodDetails } from './method-details.tsx';
 import { RecoveryMethodsTable } from './methods-table.tsx';

@@ -11,11 +11,11 @@ import { playButtonLabel } from '../state/command-labels.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { isRunUnchanged, unreachedLessonStops } from '../state/lesson.ts';
 import { say } from '../strings/index.ts';
-import { useRealIds } from '../widgets/use-ids.ts';
+import { useRealIds } from '../widgets/use-real-ids.ts';
 import { CaptionTargetField } from './caption-target-field.tsx';
 import { editStoryText } from './edit-story-text.ts';
 import { TextField } from './text-field.tsx';
-import type { CaptionTriggerOptions, CaptionTriggerOption } from './use-bindings.ts';
+import type { CaptionTriggerOptions, CaptionTriggerOption } from './use-caption-triggers.ts';
 
 interface Props {
   readonly beat: CaptionSpec;

@@ -3,7 +3,7 @@ import { capitaliseWithServerNames } from '../base/server-name.ts';
 import { captionTargetOf } from '../state/authoring.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { useRealIds } from '../widgets/use-ids.ts';
+import { useRealIds } from '../widgets/use-real-ids.ts';
 
 interface Props {
   readonly points: EntityRef | undefined;

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { Action } from '../../model/command.ts';
 import type { SimTime } from '../../model/time.ts';
 import { formatAction } from '../../scenario/actions/index.ts';

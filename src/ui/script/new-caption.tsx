@@ -1,13 +1,13 @@
 import { useRef, useState } from 'react';
 import { ok } from '../../base/result.ts';
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { captionTargetOf, insertCaption } from '../state/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { CaptionTargetField } from './caption-target-field.tsx';
 import { editStoryText } from './edit-story-text.ts';
-import type { CaptionTriggerOptions, CaptionTriggerOption } from './use-bindings.ts';
+import type { CaptionTriggerOptions, CaptionTriggerOption } from './use-caption-triggers.ts';
 import { getDraftText, setDraftText, useDraftText } from './use-draft.ts';
 
 /** The form that adds a caption at the playhead's moment, pointing at the selection by default. */

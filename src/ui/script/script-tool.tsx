@@ -5,7 +5,7 @@ import { userAddedPredicate } from '../../scenario/document/commands.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { capitaliseWithServerNames } from '../base/server-name.ts';
-import { captionsValidUntil } from '../narration/script.ts';
+import { captionsValidUntil } from '../narration/caption-validity.ts';
 import { switchToAbandonedBranch, redo, removeCommand, undo } from '../state/command-edits.ts';
 import { describeBranch, commandLabel } from '../state/command-labels.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -14,10 +14,10 @@ import { divergenceTimeOf } from '../state/edit-history.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { RunTimelineStrip } from '../transport/run-strip.tsx';
-import { useRealIds } from '../widgets/use-ids.ts';
+import { useRealIds } from '../widgets/use-real-ids.ts';
 import { useDisplayMode } from '../widgets/use-display-mode.ts';
 import { CaptionsForm } from './captions-form.tsx';
-import { SuggestedActionButton } from './try-next.tsx';
+import { SuggestedActionButton } from './suggested-action-button.tsx';
 import { withZoneNames } from '../base/zone-name.ts';
 
 /** The dock's Script tool: the run's commands, its abandoned branches, and its captions. */

@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react';
-import { omitDefaults } from '../../scenario/document/sparse.ts';
+import { omitDefaults } from '../../scenario/document/omit-defaults.ts';
 import type { TraceFormat } from '../../worker/protocol.ts';
 import { saveFile } from '../base/file.ts';
 import { usePage } from '../state/context.ts';

@@ -7,7 +7,7 @@ import {
   testWriteOf,
   unusedTestKey,
 } from '../../scenario/document/test-write.ts';
-import type { JsonObject } from '../../scenario/document/sparse.ts';
+import type { JsonObject } from '../../scenario/document/omit-defaults.ts';
 
 /**
  * Decides which of a run's commands a Playwright demo performs as steps. The remaining commands are part of the scenario that the demo

@@ -6,7 +6,7 @@ import type { CaptionSpec, ScenarioCommand, ScenarioDoc } from '../../scenario/d
 import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
-import { storyNeedsTestWrite } from '../actions/take-verb.ts';
+import { storyNeedsTestWrite } from '../actions/action-button-verbs.ts';
 import { expectedRecoveryTime } from '../narration/episode.ts';
 import { BASE_TRACE_FILTER } from '../state/pane-queries.ts';
 import type { UiState } from '../state/store.ts';

@@ -1,11 +1,11 @@
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { formatSeconds } from '../../scenario/actions/index.ts';
 import { absentCommandPredicate } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
-import { cloneAsJson, omitDefaults } from '../../scenario/document/sparse.ts';
-import type { JsonObject } from '../../scenario/document/sparse.ts';
+import { cloneAsJson, omitDefaults } from '../../scenario/document/omit-defaults.ts';
+import type { JsonObject } from '../../scenario/document/omit-defaults.ts';
 import { timersInUseOf } from '../../scenario/document/timers.ts';
 import { withTimers } from '../../scenario/document/with-timers.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';

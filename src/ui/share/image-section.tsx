@@ -4,7 +4,7 @@ import { brokenRuleOf } from '../state/screen.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { ShareSection } from './share-section.tsx';
-import { paneElement, exportImage, type PictureFormat } from '../image/picture.ts';
+import { paneElement, exportImage, type PictureFormat } from '../image/export-image.ts';
 import { imageAttributionFor } from '../image/attribution.ts';
 
 /** The panes that can be exported as an image: the screen's main view, and the open dock (`details`). */

@@ -1,7 +1,7 @@
 import { runInNewContext } from 'node:vm';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Json } from '../../scenario/document/sparse.ts';
+import type { Json } from '../../scenario/document/omit-defaults.ts';
 import { jsLiteral } from './js-literal.ts';
 
 test('names are bare where JavaScript allows it, and texts have single quotes', () => {

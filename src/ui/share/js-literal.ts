@@ -1,4 +1,4 @@
-import type { Json } from '../../scenario/document/sparse.ts';
+import type { Json } from '../../scenario/document/omit-defaults.ts';
 
 const LINE_CHARS = 100;
 const INDENT = '  ';

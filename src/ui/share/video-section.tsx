@@ -7,7 +7,7 @@ import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { VIDEO_FRAMES_MAX, renderVideo, videoFrameCount } from './video.ts';
 import { ShareSection } from './share-section.tsx';
-import { paneElement } from '../image/picture.ts';
+import { paneElement } from '../image/export-image.ts';
 import { imageAttributionFor } from '../image/attribution.ts';
 
 /**

@@ -1,5 +1,5 @@
 import type { SimTime } from '../../model/time.ts';
-import { drawSvg, embeddedFonts } from '../image/picture.ts';
+import { drawSvg, embeddedFonts } from '../image/export-image.ts';
 import { ATTRIBUTION_HEIGHT, type Attribution } from '../image/attribution.ts';
 import { paneToSvg } from '../image/svg.ts';
 

@@ -24,7 +24,9 @@ const BreakScreen = lazyWithPrefetch(
   async () => (await import('../breaking/break-screen.tsx')).BreakRuleScreen,
 );
 const LessonView = lazy(async () => ({ default: (await import('../lesson/lesson-view.tsx')).LessonView }));
-const Path = lazy(async () => ({ default: (await import('../course/path.tsx')).CourseStepScreen }));
+const Path = lazy(async () => ({
+  default: (await import('../course/course-step-screen.tsx')).CourseStepScreen,
+}));
 const HuntScreen = lazy(async () => ({ default: (await import('../hunt/hunt-screen.tsx')).HuntScreen }));
 const LayoutsScreen = lazy(async () => ({
   default: (await import('../layouts/layouts-screen.tsx')).LayoutsScreen,

@@ -6,7 +6,7 @@ import type { EmbedView } from '../state/tools.ts';
 import { hasDock, toolOfView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { RunTimelineStrip } from '../transport/run-strip.tsx';
-import { TimestampSourceSwitch } from '../widgets/clock-switch.tsx';
+import { TimestampSourceSwitch } from '../widgets/timestamp-source-switch.tsx';
 import { ErrorBoundary } from '../widgets/error-boundary.tsx';
 import { Logo } from '../widgets/logo.tsx';
 import { HeaderNotes } from '../widgets/notes.tsx';
@@ -22,7 +22,9 @@ const LessonView = lazy(async () => ({ default: (await import('../lesson/lesson-
 const BreakScreen = lazy(async () => ({
   default: (await import('../breaking/break-screen.tsx')).BreakRuleScreen,
 }));
-const Path = lazy(async () => ({ default: (await import('../course/path.tsx')).CourseStepScreen }));
+const Path = lazy(async () => ({
+  default: (await import('../course/course-step-screen.tsx')).CourseStepScreen,
+}));
 
 /** The page as embedded in another site: a story, one part of a story, one tool, a lesson, or the screen that breaks a rule. */
 export function EmbeddedPage({ view }: { view: EmbedView }) {

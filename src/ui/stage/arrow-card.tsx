@@ -3,7 +3,7 @@ import { Popover } from 'radix-ui';
 import { useEffect, useState } from 'react';
 import type { RaftMessageContent } from '../../model/journal.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { runActionOrOpenForm } from '../actions/take-offer.ts';
+import { runActionOrOpenForm } from '../actions/run-action-or-open-form.ts';
 import { refTo } from '../base/refs.ts';
 import { offeredActionsFor, oneClickActionsOfKind } from '../offers/offers.ts';
 import { applyClickedAction } from '../state/apply-click.ts';

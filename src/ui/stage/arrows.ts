@@ -4,7 +4,7 @@ import type { SimTime } from '../../model/time.ts';
 import { SLOW_MOTION_RATE } from '../narration/pace.ts';
 import { MessageExchanges, messageKindOf, arrowDurationUs } from '../state/exchanges.ts';
 import type { MessageArrow } from '../state/exchanges.ts';
-import type { PaintContext } from './scene.ts';
+import type { PaintContext } from './render-state.ts';
 
 /**
  * Chooses the message arrows to draw in each frame. At normal playback speed a message is drawn slower than it really flies; in slow motion

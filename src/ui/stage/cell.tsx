@@ -6,7 +6,7 @@ import { labelFont, textWidth } from '../base/text-width.ts';
 import type { KeyAxisColumn } from './key-axis.ts';
 import { columnGapFor } from './layout.ts';
 import type { StoreRowLayout } from './layout.ts';
-import { xOfWrite } from './scene.ts';
+import { xOfWrite } from './render-state.ts';
 import { say } from '../strings/index.ts';
 import { StageButton } from './stage-button.tsx';
 import type { StageRowProps } from './stage-button.tsx';

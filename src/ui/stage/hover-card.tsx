@@ -6,7 +6,7 @@ import { clamp } from '../base/geometry.ts';
 import { capitaliseWithServerNames } from '../base/server-name.ts';
 import { describeEntity } from '../state/describe.ts';
 import { entityRefOfEvent, useListeners } from '../widgets/listeners.ts';
-import { useRealIds } from '../widgets/use-ids.ts';
+import { useRealIds } from '../widgets/use-real-ids.ts';
 
 /** The pointer must rest this long before the hover card appears. */
 const RESTS_MS = 350;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { FaultStatement } from '../../model/words/faults.ts';
 import { overlaps, rect } from '../base/geometry.ts';
 import { testFrame } from '../base/testing.ts';
-import { statusNotesInFrame } from '../causes/notes.ts';
+import { statusNotesInFrame } from '../causes/status-notes.ts';
 import { keyAxisOf } from './key-axis.ts';
 import { layoutStatusNotes } from './layout-notes.ts';
 import { layoutStage } from './layout.ts';

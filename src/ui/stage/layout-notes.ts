@@ -2,7 +2,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import { clamp, overlaps, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
-import { noteTextWithLocation, type StatusNote } from '../causes/notes.ts';
+import { noteTextWithLocation, type StatusNote } from '../causes/status-notes.ts';
 import type { KeyAxis } from './key-axis.ts';
 import type { StoreRowLayout, StageLayout } from './layout.ts';
 

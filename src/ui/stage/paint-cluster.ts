@@ -8,7 +8,7 @@ import { cellExtentOf } from './key-axis.ts';
 import type { StoreRowLayout } from './layout.ts';
 import { paintArrowhead } from './paint-writes.ts';
 import { withOpacity, verticalLine } from '../base/pen.ts';
-import type { PaintContext } from './scene.ts';
+import type { PaintContext } from './render-state.ts';
 
 /**
  * Paints the bins into which Regions are grouped when they are too many for a cell each. A bin is darker the more of its Regions the row's

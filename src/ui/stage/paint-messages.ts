@@ -6,7 +6,7 @@ import { isReplyLabel, messageKindOf } from '../state/exchanges.ts';
 import type { MessageArrow } from '../state/exchanges.ts';
 import type { StoreRowLayout } from './layout.ts';
 import { withOpacity, horizontalLine, stroke, tracePath, penTextWidth, drawText } from '../base/pen.ts';
-import type { PaintContext } from './scene.ts';
+import type { PaintContext } from './render-state.ts';
 import { cellExtentOf } from './key-axis.ts';
 
 /** With more Region columns than this, only the chosen Region shows its heartbeats. */

@@ -4,8 +4,8 @@ import { regionsFrozenByMerge, regionsById } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import { arrowDurationUs } from '../state/exchanges.ts';
 import { drawDot, withOpacity, tracePath, verticalLine, drawText } from '../base/pen.ts';
-import { xOfWrite } from './scene.ts';
-import type { PaintContext } from './scene.ts';
+import { xOfWrite } from './render-state.ts';
+import type { PaintContext } from './render-state.ts';
 
 /** At most this many writes are drawn as falling dots at once; more would blur together. */
 const FALLING_MAX = 14;

@@ -6,13 +6,13 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { centre } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
-import type { StageRenderState } from './scene.ts';
+import type { StageRenderState } from './render-state.ts';
 import { usePage } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import type { ActionButtonVerb } from '../narration/verbs.ts';
 
 const LikelyActions = lazyWithPrefetch(
-  async () => (await import('./likely-actions.tsx')).QuickActionsPopover,
+  async () => (await import('./quick-actions-popover.tsx')).QuickActionsPopover,
 );
 
 /** The props that every row of the cluster diagram receives. */

@@ -7,7 +7,7 @@ import { say } from '../strings/index.ts';
 import { runExtensionModeOf } from './continuation.ts';
 import type { Controller } from './controller.ts';
 import { seekToMessageFlight } from './messages.ts';
-import { isLandingScreen } from './first-screen.ts';
+import { isLandingScreen } from './landing-screen.ts';
 import type { UiState } from './store.ts';
 import { isInDetailMode } from './tools.ts';
 

@@ -2,15 +2,15 @@ import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { PublishedDesignId } from '../../scenario/library/designs.ts';
 import { baselineScenarioOf, publishedDesignOf } from '../../scenario/library/design-of.ts';
-import type { DesignComparison } from '../subjects/sides.ts';
+import type { DesignComparison } from '../subjects/design-comparison.ts';
 import { effectsHighlightedUntil, seriesWindowOf } from './chart-window.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
 import type { RunStore } from './run-store.ts';
 import type { RunServices } from './run.ts';
 import type { UiState } from './store.ts';
-import { effectiveDisplayOptions } from './composition.ts';
+import { effectiveDisplayOptions } from './story-view-contents.ts';
 import { lessonIfOpen, type Lesson } from './lesson.ts';
-import { paneHighlightedByLesson } from './pointed-pane.ts';
+import { paneHighlightedByLesson } from './highlighted-pane.ts';
 
 const BUDGET_MS = 150;
 /**

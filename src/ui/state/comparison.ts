@@ -6,7 +6,7 @@ import type { SeriesWindow } from '../../model/series.ts';
 import type { Report } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { significantRunDifferences } from './effects.ts';
+import { significantRunDifferences } from './run-differences.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
 
 /** One of two compared runs, which have the same request arrivals and end at the same moment. */

@@ -1,4 +1,4 @@
-import type { UserActionOptions } from '../../model/click.ts';
+import type { UserActionOptions } from '../../model/user-action-options.ts';
 import type { SimTime } from '../../model/time.ts';
 import { isAddedCaption, captionTimeOf } from '../../scenario/document/captions.ts';
 import { headlessEndTime, isContinueRunCommand } from '../../scenario/document/continuation.ts';

@@ -1,6 +1,6 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import type { UserActionOptions } from '../../model/click.ts';
+import type { UserActionOptions } from '../../model/user-action-options.ts';
 import type { Action } from '../../model/command.ts';
 import type { RunCondition } from '../../model/condition.ts';
 import type { EntityRef } from '../../model/inspection.ts';
@@ -11,7 +11,7 @@ import { TXN_TIMELINE_FILTER } from '../../model/txn-timeline-reader.ts';
 import { interactiveEndTime } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { PublishedDesignId } from '../../scenario/library/designs.ts';
-import { nonDefaultDisplayChoices } from '../../scenario/link/choices.ts';
+import { nonDefaultDisplayChoices } from '../../scenario/link/display-choices.ts';
 import type { LinkOrigin } from '../../scenario/link/viewpoint.ts';
 import { UNKNOWN_LINK_ORIGIN } from '../../scenario/link/viewpoint.ts';
 import type { EditReply, EngineCalls, LoadReply, RefusalReason } from '../../worker/protocol.ts';
@@ -34,7 +34,7 @@ import { RequestQueue } from './request-queue.ts';
 import type { QueuedRequest } from './request-queue.ts';
 import { historyAfterEdit } from './edit-history.ts';
 import type { Commands, EditKind } from './edit-history.ts';
-import { awaitsBrokenRuleRuns } from './pair.ts';
+import { awaitsBrokenRuleRuns } from './broken-rule-runs.ts';
 
 /** The time budget of the first chunk when a run is opened. It is long, so that the worker is not idle while the page mounts its panes. */
 const BUDGET_OPENING_MS = 600;

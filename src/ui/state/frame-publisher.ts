@@ -2,7 +2,7 @@ import type { EntityRef } from '../../model/inspection.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { AdvanceReply } from '../../worker/protocol.ts';
 import { messageOfRef, txnOfRef } from '../base/refs.ts';
-import type { PageEnvironment } from './page-host.ts';
+import type { PageEnvironment } from './page-environment.ts';
 import type { RunStore } from './run-store.ts';
 import type { UiState } from './store.ts';
 import { playbackRateAt, SLOW_MOTION_RATE } from '../narration/pace.ts';

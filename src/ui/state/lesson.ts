@@ -1,11 +1,11 @@
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { CaptionTimes } from '../../model/experiment.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { QuizQuestion } from '../../scenario/library/lessons/questions.ts';
 import type { LessonStop } from '../../scenario/library/lessons/step.ts';
 import type { PaneOptions } from '../../scenario/library/staging.ts';
-import { nonDefaultDisplayChoices, type PartialDisplayChoices } from '../../scenario/link/choices.ts';
+import { nonDefaultDisplayChoices, type PartialDisplayChoices } from '../../scenario/link/display-choices.ts';
 import type { SpeedRange } from '../narration/pace.ts';
 import { authoredCaptionTimes } from '../narration/reading.ts';
 import type { RunStore } from './run-store.ts';

@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { EntityRef, Inspection } from '../../model/inspection.ts';
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import type { EngineCalls, TraceFilter } from '../../worker/protocol.ts';
@@ -14,9 +14,9 @@ import type { UiState } from './store.ts';
 import { activeFilterRef } from './tools.ts';
 import { regionsById } from '../base/lookup.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
-import { regionsApplyingLate, regionsWaitingOnLog } from '../subjects/open-log.ts';
-import type { ExpandedRaftLog } from '../subjects/open-log.ts';
-import { chooseStoryViewContents } from './composition.ts';
+import { regionsApplyingLate, regionsWaitingOnLog } from '../subjects/expanded-raft-log.ts';
+import type { ExpandedRaftLog } from '../subjects/expanded-raft-log.ts';
+import { chooseStoryViewContents } from './story-view-contents.ts';
 import { FAST_UPDATE_MS } from './frame-publisher.ts';
 import { lessonIfOpen } from './lesson.ts';
 

@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { hasBrokenGuarantee } from '../../model/outcome.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { EXPLAIN_ANY_VIOLATION } from '../../scenario/link/viewpoint.ts';

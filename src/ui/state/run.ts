@@ -1,7 +1,7 @@
 import type { SimTime } from '../../model/time.ts';
 import type { AdvanceReply, SpareEngine } from '../../worker/protocol.ts';
 import { BaselineTracker } from './baseline.ts';
-import type { PageEnvironment } from './page-host.ts';
+import type { PageEnvironment } from './page-environment.ts';
 import type { Page } from './page.ts';
 import { leaveLessonIfMoved } from './lesson.ts';
 import { FramePublisher } from './frame-publisher.ts';
@@ -14,7 +14,7 @@ import { StoryTracker } from './story-tracker.ts';
 import type { QueuedRequest, RequestQueue } from './request-queue.ts';
 import type { CaptionTimes } from '../../model/experiment.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { DISPLAY_CHOICE_KEYS } from '../../scenario/link/choices.ts';
+import { DISPLAY_CHOICE_KEYS } from '../../scenario/link/display-choices.ts';
 import { traceKindsToKeep } from '../subjects/for-story.ts';
 
 /** The worker's time budget for the first chunk of a seek, which is all that most seeks need. */

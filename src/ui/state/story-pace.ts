@@ -5,7 +5,7 @@ import { countUserClicksInEpisode, type CommandEpisode } from '../narration/epis
 import { narrate, type Narrative } from '../narration/narrate.ts';
 import { slowMotionForSteps, STEP_DISPLAY_US, undoSlowMotion, type SpeedRange } from '../narration/pace.ts';
 import { storyProgressAt, fastForwardRanges, captionReadingPace } from '../narration/reading.ts';
-import { lessonSlowMotion, writeSlowMotion } from '../narration/slow-writes.ts';
+import { lessonSlowMotion, writeSlowMotion } from '../narration/slow-motion.ts';
 import { timedLessonStopsOf } from './lesson.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';

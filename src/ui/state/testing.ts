@@ -1,6 +1,6 @@
 import { must } from '../../base/assert.ts';
 import { ok } from '../../base/result.ts';
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { UserWriteProgress } from '../../model/experiment.ts';
 import { firstDifferingTime, sortCommands } from '../../scenario/document/commands.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -12,7 +12,7 @@ import type { SeriesWindow } from '../../model/series.ts';
 import type { EditReply, EngineCalls, AdvanceReply } from '../../worker/protocol.ts';
 import { testFrame } from '../base/testing.ts';
 import { Controller } from './controller.ts';
-import type { PageEnvironment } from './page-host.ts';
+import type { PageEnvironment } from './page-environment.ts';
 import { createUiStore } from './store.ts';
 import type { Commands } from './edit-history.ts';
 

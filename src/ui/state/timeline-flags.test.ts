@@ -3,7 +3,7 @@ import type { TimeAxisMark } from '../../model/series.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { timelineFlagsOf } from './timeline-flags.ts';
 
-describe('flagsOf', () => {
+describe('timelineFlagsOf', () => {
   const input = {
     marks: [
       { at: 1e6, kind: 'fault', says: 'store-1 crashes', command: 0 },

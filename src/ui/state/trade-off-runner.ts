@@ -1,9 +1,9 @@
 import { must } from '../../base/assert.ts';
 import { ok, type Result } from '../../base/result.ts';
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { crashedRunResults, type PointResults } from '../../model/trade-off.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { omitDefaults } from '../../scenario/document/sparse.ts';
+import { omitDefaults } from '../../scenario/document/omit-defaults.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
 import { tradeOffDialOf, TRADE_OFF_DIALS } from '../../scenario/trade-off/dials.ts';

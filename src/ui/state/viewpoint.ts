@@ -1,8 +1,8 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { PageAddress } from '../../scenario/link/address.ts';
-import { nonDefaultDisplayChoices, type PartialDisplayChoices } from '../../scenario/link/choices.ts';
+import { nonDefaultDisplayChoices, type PartialDisplayChoices } from '../../scenario/link/display-choices.ts';
 import { NO_VIEWPOINT, type Viewpoint } from '../../scenario/link/viewpoint.ts';
-import { initialStageView } from './composition.ts';
+import { initialStageView } from './story-view-contents.ts';
 import {
   lessonIfOpen,
   isUserActingInLesson,

@@ -2,11 +2,11 @@ import { lazy, Suspense } from 'react';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
-import { TimerPresetButton } from '../widgets/run-timers.tsx';
-import { visibleRun } from './parts.ts';
+import { TimerPresetButton } from '../widgets/timer-preset-button.tsx';
+import { visibleRun } from './stage-content.ts';
 import { Stage, StreamsBoard, type StageProps } from './stage.tsx';
 import { ViewSwitch } from './view-switch.tsx';
-import { type StoryViewContents } from '../state/composition.ts';
+import { type StoryViewContents } from '../state/story-view-contents.ts';
 
 const EpochLegend = lazyWithPrefetch(async () => (await import('../streams/epoch-cells.tsx')).EpochLegend);
 const ImportedBoard = lazy(async () => ({

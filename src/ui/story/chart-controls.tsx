@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { Suspense, useState } from 'react';
 import type { ExperimentState } from '../../model/experiment.ts';
 import { formatTimeToMs } from '../../model/time.ts';
-import { PopoverButton } from '../widgets/card-button.tsx';
+import { PopoverButton } from '../widgets/popover-button.tsx';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { baselineScenarioOf } from '../../scenario/library/design-of.ts';
 import { TimeOrTradeOffSwitch } from './axis-switch.tsx';
@@ -14,24 +14,31 @@ import { chartHitRadiusPx } from './painter.ts';
 import type { StagePainter } from './painter.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { ChartScrubber } from '../chart/seeker.tsx';
+import { ChartScrubber } from '../chart/chart-scrubber.tsx';
 import { rectStyle } from '../stage/stage-button.tsx';
 import type { StageRowProps } from '../stage/stage-button.tsx';
 import type { Point, Rect } from '../base/geometry.ts';
 import { countUserClicksInEpisode } from '../narration/episode.ts';
-import { withAndWithoutActionRows } from '../narration/click-table.ts';
-import { AXIS_SWITCH_PX, isTradeOffSwitchOnTimeline } from './parts.ts';
-import { canOpenWaterfall, openWaterfall, explainSlowestWrite, explainWorstLag } from '../state/explain.ts';
+import { withAndWithoutActionRows } from '../narration/with-and-without-table.ts';
+import { AXIS_SWITCH_PX, isTradeOffSwitchOnTimeline } from './stage-content.ts';
+import {
+  canOpenWaterfall,
+  openWaterfall,
+  explainSlowestWrite,
+  explainWorstLag,
+} from '../state/open-waterfall.ts';
 import { refTo } from '../base/refs.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Controller } from '../state/controller.ts';
 import type { UiState } from '../state/store.ts';
 import { selectRange } from '../state/range.ts';
-import { ChartValueTooltip } from './chart-readout.tsx';
+import { ChartValueTooltip } from './chart-tooltip.tsx';
 import { MetricRowHeader } from './metric-row-header.tsx';
 import { useCommandName } from './use-command-name.tsx';
 
-const CurvesCard = lazyWithPrefetch(async () => (await import('./curves-card.tsx')).OptionalCurvesPopover);
+const CurvesCard = lazyWithPrefetch(
+  async () => (await import('./optional-curves-popover.tsx')).OptionalCurvesPopover,
+);
 const RangeButtons = lazyWithPrefetch(async () => (await import('./range-controls.tsx')).RangeButtons);
 const SelectedFigures = lazyWithPrefetch(
   async () => (await import('./range-controls.tsx')).SelectedRangeTable,

@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { inflateRect, overlaps, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { penTextHeight, penTextWidth } from '../base/pen.ts';
@@ -8,7 +8,7 @@ import { yOfValue } from '../chart/plot.ts';
 import type { Shape, TextShape } from '../chart/shapes.ts';
 import { xOfTime } from '../chart/time-scale.ts';
 import { chartTitleOffset, type StageLayout } from '../stage/layout.ts';
-import type { PaintContext } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/render-state.ts';
 import { say } from '../strings/index.ts';
 
 /** Keeps the titles, legends and numbers of the main chart from overlapping. */

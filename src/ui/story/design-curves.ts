@@ -10,11 +10,11 @@ import { yOfValue } from '../chart/plot.ts';
 import { linearScale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
-import { playheadValueShapes } from '../chart/stage-notes.ts';
+import { playheadValueShapes } from '../chart/annotations.ts';
 import { roundUpToNiceNumber } from '../chart/ticks.ts';
 import { chartTitleOffset } from '../stage/layout.ts';
-import type { PaintContext } from '../stage/scene.ts';
-import { highestValueOf } from './added-curves.ts';
+import type { PaintContext } from '../stage/render-state.ts';
+import { highestValueOf } from './optional-curves.ts';
 
 /** Helpers shared by the plots of all designs: a curve for each compared run, with its current value beside the playhead. */
 

@@ -15,7 +15,7 @@ import {
   UPPER_PLOT_BOX,
 } from '../chart/testing.ts';
 import type { DeepPartial } from '../chart/testing.ts';
-import type { PaintContext } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/render-state.ts';
 import { say } from '../strings/index.ts';
 import { designMetricPlot } from './design-plot.ts';
 

@@ -7,7 +7,7 @@ import { currentBaselineComparison } from '../state/baseline.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { usePage } from '../state/context.ts';
-import { canOpenWaterfall, explainWorstLag } from '../state/explain.ts';
+import { canOpenWaterfall, explainWorstLag } from '../state/open-waterfall.ts';
 import { secondsWithTenths } from '../strings/format.ts';
 import { MetricRowHeader } from './metric-row-header.tsx';
 

@@ -16,7 +16,7 @@ import {
   ONE_SECOND_IN_US,
 } from '../chart/testing.ts';
 import type { DeepPartial } from '../chart/testing.ts';
-import type { PaintContext } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/render-state.ts';
 import { say } from '../strings/index.ts';
 import { lagPlot, worstLagIn } from './lag-plot.ts';
 

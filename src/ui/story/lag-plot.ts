@@ -14,18 +14,18 @@ import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/char
 import { samplesFromTime, lagSamplesUntil } from '../chart/lag.ts';
 import { comparisonLineStyle } from '../chart/latency.ts';
 import { yOfValue } from '../chart/plot.ts';
-import { tooltipFormatter } from '../chart/readout.ts';
+import { tooltipFormatter } from '../chart/tooltip.ts';
 import type { Scale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { xOfTime } from '../chart/time-scale.ts';
 import { effectOnMetric, isEffectForTheWorse } from '../narration/effect.ts';
-import { lagCurveOf, highlightedWorstLagUs } from '../stage/scene.ts';
-import type { PaintContext } from '../stage/scene.ts';
+import { lagCurveOf, highlightedWorstLagUs } from '../stage/render-state.ts';
+import type { PaintContext } from '../stage/render-state.ts';
 import { briefDuration, seconds, secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import { addedCurvesLegend, optionalCurveLayers } from './added-curves.ts';
-import { playheadValueShapes, eventMarkLayers } from '../chart/stage-notes.ts';
+import { addedCurvesLegend, optionalCurveLayers } from './optional-curves.ts';
+import { playheadValueShapes, eventMarkLayers } from '../chart/annotations.ts';
 
 /** During playback, checkpoint steps up to this fraction of the lag do not move the lag's label, which would only jitter. */
 const SMALL_TEETH = 0.2;

@@ -17,7 +17,7 @@ import {
   testWriteRow,
 } from '../chart/testing.ts';
 import type { DeepPartial } from '../chart/testing.ts';
-import type { PaintContext } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/render-state.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { medianAndSlowestLatency, latencyPlot } from './latency-plot.ts';

@@ -15,7 +15,7 @@ import {
   testWriteRow,
 } from '../chart/testing.ts';
 import type { DeepPartial } from '../chart/testing.ts';
-import type { StageRenderState } from '../stage/scene.ts';
+import type { StageRenderState } from '../stage/render-state.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { StagePainter } from './painter.ts';

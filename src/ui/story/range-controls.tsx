@@ -1,6 +1,6 @@
 import { X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
-import { isDeepEqual } from '../../base/same.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { TimeRange } from '../../model/range.ts';
 import type { Rect } from '../base/geometry.ts';
 import { formatTimeRange } from '../narration/range-table.ts';
@@ -9,7 +9,7 @@ import { rectStyle } from '../stage/stage-button.tsx';
 import { usePage, useUi } from '../state/context.ts';
 import { selectRange, zoomChartTo } from '../state/range.ts';
 import { say } from '../strings/index.ts';
-import { RangeMetricsTable } from '../widgets/figures-table.tsx';
+import { RangeMetricsTable } from '../widgets/range-metrics-table.tsx';
 
 /** The buttons of a selected or zoomed range, at the right of `box`. */
 export function RangeButtons({ box }: { box: Rect }) {

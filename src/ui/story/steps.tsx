@@ -4,7 +4,7 @@ import { firstTrueKey } from '../base/first-true.ts';
 import { formatStepTime } from '../narration/step-time.ts';
 import { usePage } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
-import type { ProtocolStep } from '../narration/evidence.ts';
+import type { ProtocolStep } from '../narration/command-data.ts';
 import { stripMarkup } from '../narration/markup.ts';
 import { authoredCaptionsSoFar } from '../narration/narrate.ts';
 import type { Narrative } from '../narration/narrate.ts';

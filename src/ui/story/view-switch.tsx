@@ -3,7 +3,7 @@ import { usePage, useUi } from '../state/context.ts';
 import type { StageView } from '../../scenario/library/staging.ts';
 import { say } from '../strings/index.ts';
 import { Switch, type SwitchChoice } from '../widgets/switch.tsx';
-import type { StoryViewContents } from '../state/composition.ts';
+import type { StoryViewContents } from '../state/story-view-contents.ts';
 
 /** Switches the main view: the story's own view, a capture's sorter, or the plain cluster diagram with its resolved ts. */
 export function ViewSwitch({ own, hasChangefeed: hasTide }: StoryViewContents) {

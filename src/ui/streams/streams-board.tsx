@@ -1,6 +1,6 @@
 import type { EntityRef } from '../../model/inspection.ts';
 import { materializedViewOfRef } from '../base/refs.ts';
-import { designOfShownScenario } from '../state/composition.ts';
+import { designOfShownScenario } from '../state/story-view-contents.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { StreamClusterHeader } from './cluster-header.tsx';

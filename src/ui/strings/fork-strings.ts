@@ -1,5 +1,5 @@
 import type { ExplanationEventKind } from '../../model/fork.ts';
-import type { RaceDiagramEvent, StartEventByRaceState, RaceStateId } from '../../model/history.ts';
+import type { RaceDiagramEvent, StartEventByRaceState, RaceStateId } from '../../model/race-diagram.ts';
 import type { EventOf } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Statement } from '../../model/words/index.ts';

@@ -4,7 +4,7 @@ import { encodeRawKey } from '../../model/key.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { physicalMs, type Ts, composeTs, LOGICAL_PER_TICK, maxTs, TS_ZERO } from '../../model/ts.ts';
 import { upstreamRegions } from '../base/lookup.ts';
-import { keyHistoryAt } from './key.ts';
+import { keyHistoryAt } from './key-history.ts';
 
 const STORES_MAX = 5;
 const VERSIONS_MAX = 3;

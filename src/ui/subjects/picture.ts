@@ -7,12 +7,12 @@ import {
   accountSpansByCapture,
 } from './accounts.ts';
 import { clocksPictureAt } from './clocks.ts';
-import { counterWorkloadTallyAt } from './copies.ts';
-import { ddlBarrierPictureAt } from './gate.ts';
+import { counterWorkloadTallyAt } from './counter-tally.ts';
+import { ddlBarrierPictureAt } from './ddl-barrier.ts';
 import { commitHistoriesPictureAt } from './histories.ts';
 import { raftLogPictureAt } from './log.ts';
-import { clusterPictureAt, resolvedTsPictureAt, materializedViewsPictureAt } from './outlines.ts';
-import { replicationRoutePictureAt } from './relay.ts';
+import { clusterPictureAt, resolvedTsPictureAt, materializedViewsPictureAt } from './simplified-pictures.ts';
+import { replicationRoutePictureAt } from './replication-route.ts';
 import { sinkPictureAt } from './sink.ts';
 import { spansPictureAt } from './spans.ts';
 import type { StoryDiagramSubject } from './subject.ts';

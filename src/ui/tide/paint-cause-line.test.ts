@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { overlaps, rect, type Rect } from '../base/geometry.ts';
 import { textWidth } from '../base/text-width.ts';
-import type { PaintContext } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/render-state.ts';
 import { paintLineToRootCause } from './paint-cause-line.ts';
 
 function paintedTag(taken: Rect[]): Rect {

@@ -6,12 +6,12 @@ import { clamp, overlaps, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import { changefeedDeliveryOf } from '../base/lookup.ts';
 import { drawDot, stroke, penTextWidth, drawText, type TextStyle } from '../base/pen.ts';
-import type { RootCauseLine } from '../causes/line.ts';
+import type { RootCauseLine } from '../causes/root-cause-line.ts';
 import { cellExtentOf } from '../stage/key-axis.ts';
 import type { KeyAxisColumn } from '../stage/key-axis.ts';
 import { pdMemberBoxes } from '../stage/layout.ts';
 import type { StoreRowLayout } from '../stage/layout.ts';
-import type { PaintContext } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/render-state.ts';
 import { say } from '../strings/index.ts';
 
 /** The width of the strip for timestamps at the left edge of the resolved-ts view (tide). */

@@ -28,7 +28,7 @@ import type { TradeOffRunner } from '../state/trade-off-runner.ts';
 import type { TradeOffState } from '../state/trade-off.ts';
 import { seconds } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
-import type { PopoverAnchorProps } from '../widgets/card-button.tsx';
+import type { PopoverAnchorProps } from '../widgets/popover-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 
 /**

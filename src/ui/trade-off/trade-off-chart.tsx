@@ -22,7 +22,7 @@ import { rectStyle } from '../stage/stage-button.tsx';
 import type { TradeOffRunner } from '../state/trade-off-runner.ts';
 import type { TradeOffState } from '../state/trade-off.ts';
 import { say } from '../strings/index.ts';
-import { PopoverButton } from '../widgets/card-button.tsx';
+import { PopoverButton } from '../widgets/popover-button.tsx';
 import { colourOfLine, layoutCurves } from './layout-curves.ts';
 import { SettingCard } from './setting-card.tsx';
 import './trade-off.css';

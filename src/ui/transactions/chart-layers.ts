@@ -3,7 +3,7 @@ import { LONG_RESOLVED_TS_HOLD_US } from '../../model/txn-timeline-reader.ts';
 import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
 import { text } from '../chart/shapes.ts';
 import { xOfTime } from '../chart/time-scale.ts';
-import type { PaintContext } from '../stage/scene.ts';
+import type { PaintContext } from '../stage/render-state.ts';
 import { briefDuration } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { colourOfTxn, titleOfTxn } from '../subjects/transactions.ts';

@@ -1,6 +1,6 @@
 import { centre, clamp, rect } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
-import type { TxnRenderState } from '../stage/scene.ts';
+import type { TxnRenderState } from '../stage/render-state.ts';
 import { rectStyle, StageButton } from '../stage/stage-button.tsx';
 import type { StageRowProps } from '../stage/stage-button.tsx';
 import { say } from '../strings/index.ts';

@@ -1,5 +1,5 @@
 /** The entry point of the drawing code that is loaded lazily for a run with transactions. */
 export { withTxnLayers } from './chart-layers.ts';
-export { paintLocksOnResolvedTsView } from './paint-locks-on-tide.ts';
-export { txnRenderStateOf } from './scene.ts';
+export { paintLocksOnResolvedTsView } from './paint-locks.ts';
+export { txnRenderStateOf } from './render-state.ts';
 export { lockLegendFor, TxnStageOverlays } from './txn-rows.tsx';

@@ -2,7 +2,7 @@ import { isRowKey, tableOfKey } from '../../model/record-key.ts';
 import { ACCOUNTS_TABLE } from '../../model/table-row.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { LockRow, TxnPhase } from '../../model/txn.ts';
-import { shortKey } from '../base/short.ts';
+import { shortKey } from '../base/short-text.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
 import { say } from '../strings/index.ts';
 import { accountNumber } from '../subjects/accounts.ts';

@@ -3,7 +3,7 @@ import { txnHasId } from '../../model/txn-timeline.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
-import type { StageRenderState, TxnRenderState } from '../stage/scene.ts';
+import type { StageRenderState, TxnRenderState } from '../stage/render-state.ts';
 import { rectStyle, StageButton } from '../stage/stage-button.tsx';
 import type { StageRowProps } from '../stage/stage-button.tsx';
 import { usePage } from '../state/context.ts';
@@ -15,7 +15,7 @@ import { LockLegend } from './lock-icon.tsx';
 import { AccountBalances } from './account-balances.tsx';
 import { LockMarks } from './lock-marks.tsx';
 import { TxnSummary, DownstreamTxnTiles, TxnStepsStrip } from './steps-strip.tsx';
-import { TxnTimelineChart } from './time-line.tsx';
+import { TxnTimelineChart } from './txn-timeline-chart.tsx';
 import { sentenceCase } from '../strings/format.ts';
 import './transactions.css';
 

@@ -2,7 +2,7 @@ import { useRef } from 'react';
 import { formatTimeToMs } from '../../model/time.ts';
 import { sameCommand } from '../../scenario/document/commands.ts';
 import type { Page } from '../state/page.ts';
-import { seekToEffectOfCommand } from '../state/show-click-effect.ts';
+import { seekToEffectOfCommand } from '../state/seek-to-effect.ts';
 import type { TimelineFlag } from '../state/timeline-flags.ts';
 import { usePage } from '../state/context.ts';
 import { moveCommand, removeCommand } from '../state/command-edits.ts';

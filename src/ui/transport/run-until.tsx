@@ -2,7 +2,7 @@ import { Square } from 'lucide-react';
 import type { RunCondition } from '../../model/condition.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { PopoverButton } from '../widgets/card-button.tsx';
+import { PopoverButton } from '../widgets/popover-button.tsx';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 
 const UntilCard = lazyWithPrefetch(async () => (await import('./until-card.tsx')).RunUntilCard);

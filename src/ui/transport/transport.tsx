@@ -13,7 +13,7 @@ import { playbackRateAt } from '../narration/pace.ts';
 import { hasDock, showTool, showView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
-import { TimerPresetButton } from '../widgets/run-timers.tsx';
+import { TimerPresetButton } from '../widgets/timer-preset-button.tsx';
 import { useHasFirstRunOpened } from './use-has-opened.ts';
 
 const BreakOffer = lazyWithPrefetch(async () => (await import('./break-rule-buttons.tsx')).BreakRuleButtons);

@@ -5,7 +5,7 @@ import { regionOfRef } from '../base/refs.ts';
 import { STOP_CONDITION_METRICS } from '../../model/condition.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import type { PopoverAnchorProps } from '../widgets/card-button.tsx';
+import type { PopoverAnchorProps } from '../widgets/popover-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 
 type Kind = 'caption' | 'leader' | 'region' | 'violation' | 'lag' | 'log';

@@ -10,7 +10,7 @@ import { useUi } from '../state/context.ts';
 import { timelineFlagsOf } from '../state/timeline-flags.ts';
 import type { DraggedCommand, TimelineFlag } from '../state/timeline-flags.ts';
 import { say } from '../strings/index.ts';
-import { useRealIds } from '../widgets/use-ids.ts';
+import { useRealIds } from '../widgets/use-real-ids.ts';
 
 /**
  * Returns the flags that mark a run's commands and notable events, labelled with display names. The timeline and the chart both use it, so

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { DISPLAY_CHOICE_KEYS } from '../../scenario/link/choices.ts';
+import { DISPLAY_CHOICE_KEYS } from '../../scenario/link/display-choices.ts';
 import { expectedRecoveryTime } from '../narration/episode.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';

@@ -1,6 +1,6 @@
 import type { LearningPathId } from '../../scenario/library/paths.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { isLessonFinished, firstUnfinishedLesson } from '../state/progress.ts';
+import { isLessonFinished, firstUnfinishedLesson } from '../state/lesson-progress.ts';
 import { lessonPathName } from '../state/title.ts';
 import { say } from '../strings/index.ts';
 import { LessonPathLink } from './path-link.tsx';

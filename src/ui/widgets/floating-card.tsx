@@ -1,7 +1,7 @@
 import { Popover } from 'radix-ui';
 import { useRef } from 'react';
 import type { ReactNode } from 'react';
-import type { PopoverAnchorProps } from './card-button.tsx';
+import type { PopoverAnchorProps } from './popover-button.tsx';
 
 /** A popover card beside the button that opened it. On closing, the focus returns to that button, unless the user has moved it elsewhere. */
 export function FloatingCard({

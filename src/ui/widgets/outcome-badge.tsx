@@ -2,12 +2,12 @@ import { Check, CircleDashed, Hourglass, OctagonX, TriangleAlert } from 'lucide-
 import type { LucideIcon } from 'lucide-react';
 import { useState } from 'react';
 import type { Outcome, RunResult } from '../../model/outcome.ts';
-import type { RunWithOutcome } from '../narration/outcome-parts.ts';
+import type { RunWithOutcome } from '../narration/outcome-sections.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { waitForStatusBadge, resultLabel } from '../state/outcome-labels.ts';
 import { RUN_SCREEN } from '../state/screen.ts';
 import { showTool } from '../state/tools.ts';
-import { PopoverButton } from './card-button.tsx';
+import { PopoverButton } from './popover-button.tsx';
 import { lazyWithPrefetch } from './lazy-with-prefetch.ts';
 
 const OutcomeCard = lazyWithPrefetch(async () => (await import('./outcome-card.tsx')).OutcomeCard);

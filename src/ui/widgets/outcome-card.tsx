@@ -1,7 +1,7 @@
-import { outcomeTextSectionsOf } from '../narration/outcome-parts.ts';
-import type { RunWithOutcome } from '../narration/outcome-parts.ts';
+import { outcomeTextSectionsOf } from '../narration/outcome-sections.ts';
+import type { RunWithOutcome } from '../narration/outcome-sections.ts';
 import { say } from '../strings/index.ts';
-import type { PopoverAnchorProps } from './card-button.tsx';
+import type { PopoverAnchorProps } from './popover-button.tsx';
 import { FloatingCard } from './floating-card.tsx';
 import { NoBreakText } from './no-break-text.tsx';
 

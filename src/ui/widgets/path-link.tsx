@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { stepHref, type LearningPathId } from '../../scenario/library/paths.ts';
 import { usePage } from '../state/context.ts';
-import { firstUnfinishedLesson } from '../state/progress.ts';
+import { firstUnfinishedLesson } from '../state/lesson-progress.ts';
 import { say } from '../strings/index.ts';
 
 /** A link to the first unfinished lesson of a series (a path), or else to its first lesson. */

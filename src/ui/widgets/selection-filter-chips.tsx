@@ -6,7 +6,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { canFilterBy } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { Switch } from './switch.tsx';
-import { useRealIds } from './use-ids.ts';
+import { useRealIds } from './use-real-ids.ts';
 
 /** Returns the display name of a Region or a process. */
 function focusName(ref: EntityRef, frame: Frame | null): string {

@@ -4,7 +4,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { rerunWithTimerPreset } from '../state/rerun.ts';
 import { hasDock, showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
-import type { PopoverAnchorProps } from './card-button.tsx';
+import type { PopoverAnchorProps } from './popover-button.tsx';
 import { FloatingCard } from './floating-card.tsx';
 import { TimersSwitch } from './timers-switch.tsx';
 

@@ -8,7 +8,7 @@ import {
   testViolation,
 } from '../../../model/fork-testing.ts';
 import type { TimedViolation } from '../../../model/fork.ts';
-import type { RaceStateId } from '../../../model/history.ts';
+import type { RaceStateId } from '../../../model/race-diagram.ts';
 import { US_PER_MS } from '../../../model/time.ts';
 import { raceDiagramScopeOfTrace } from '../testing.ts';
 import { buildStateBars, type RaceDiagramBarWithTrace } from './bars.ts';

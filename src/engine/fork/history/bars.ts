@@ -1,7 +1,7 @@
-import type { RaceDiagramBar, RaceDiagramBarOf, RaceStateId } from '../../../model/history.ts';
+import type { RaceDiagramBar, RaceDiagramBarOf, RaceStateId } from '../../../model/race-diagram.ts';
 import type { SimTime } from '../../../model/time.ts';
 import type { TraceRecord } from '../../../model/trace.ts';
-import { recordsOfKind } from '../lookups.ts';
+import { recordsOfKind } from '../evidence-finders.ts';
 import type { LeaseChange } from '../recording.ts';
 import type { RaceDiagramScope } from './scope.ts';
 import { isEventOfKind, isLeaseCheck, losesLock, releasesLock, STATE_BAR_SPECS } from './states.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { ms, parseTestTrace, testViolation } from '../../../model/fork-testing.ts';
 import type { ExplanationCard, TimedViolation } from '../../../model/fork.ts';
-import type { ForbiddenStateOverlap } from '../../../model/history.ts';
+import type { ForbiddenStateOverlap } from '../../../model/race-diagram.ts';
 import { raceDiagramScopeOfTrace, fakeSearchResult } from '../testing.ts';
 import { buildStateBars } from './bars.ts';
 import { differencesWithRuleOn } from './differences.ts';

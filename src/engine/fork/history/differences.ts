@@ -5,7 +5,7 @@ import type {
   DifferenceWithRuleOn,
   ForbiddenStateOverlap,
   RaceStateId,
-} from '../../../model/history.ts';
+} from '../../../model/race-diagram.ts';
 import type { TraceEvent, TraceRecord } from '../../../model/trace.ts';
 import type { DecisiveStepSearchResult as Searched } from '../search.ts';
 import { buildStateBars } from './bars.ts';

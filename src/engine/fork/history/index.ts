@@ -6,14 +6,14 @@ import type {
   RaceDiagramData,
   ForbiddenStateOverlap,
   RaceStateId,
-} from '../../../model/history.ts';
+} from '../../../model/race-diagram.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { recordsBeforeViolation } from '../choose.ts';
 import type { DecisiveStepSearchResult as Searched } from '../search.ts';
 import { buildStateBars } from './bars.ts';
 import type { RaceDiagramBarWithTrace } from './bars.ts';
 import { differencesWithRuleOn } from './differences.ts';
-import { raceDiagramMessages } from './flights.ts';
+import { raceDiagramMessages } from './messages.ts';
 import { RaceDiagramScope } from './scope.ts';
 import { isEventOfKind, STATE_BAR_SPECS } from './states.ts';
 

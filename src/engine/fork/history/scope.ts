@@ -1,7 +1,7 @@
 import type { ExplanationCard, ExplanationEvent, TimedViolation } from '../../../model/fork.ts';
 import type { ProcessId, RegionId } from '../../../model/ids.ts';
 import type { TraceKind, TraceRecord } from '../../../model/trace.ts';
-import { recordsOfKind } from '../lookups.ts';
+import { recordsOfKind } from '../evidence-finders.ts';
 
 /**
  * The key, Regions and processes that a violation and its explanation refer to. The timeline diagram of a race draws only states that

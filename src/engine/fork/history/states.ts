@@ -1,8 +1,8 @@
-import type { StartEventByRaceState, RaceStateId } from '../../../model/history.ts';
+import type { StartEventByRaceState, RaceStateId } from '../../../model/race-diagram.ts';
 import type { ProcessId } from '../../../model/ids.ts';
 import type { EventOf, TraceEvent, TraceKind, TraceRecord } from '../../../model/trace.ts';
 import { rangeContains } from '../../../model/region.ts';
-import { SINK_WRITE_EVENT_KINDS, WRITE_EVENT_KINDS } from '../lookups.ts';
+import { SINK_WRITE_EVENT_KINDS, WRITE_EVENT_KINDS } from '../evidence-finders.ts';
 import { processesAffectedBy } from '../relevance.ts';
 import type { RaceDiagramScope } from './scope.ts';
 

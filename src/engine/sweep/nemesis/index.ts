@@ -12,7 +12,7 @@ import type { NemesisTarget } from './target.ts';
 import { completeNemesisTarget, isRegionIdle } from './target.ts';
 import { drawByWeight, drawDuration, electionTimeoutUsOf, oneOf, drawSeveralByWeight } from './chance.ts';
 import { DisasterRecoveryDriver } from './recovery-steps.ts';
-import { isSurvivableAction } from './fairness.ts';
+import { isSurvivableAction } from './survivable.ts';
 import { isRenameAcrossFilter, repairFailedRenames, drawFilterRenames } from './filters.ts';
 import { inverseAction } from '../../../scenario/actions/inverse.ts';
 import { healAll, repairActionsOf } from './healing.ts';
@@ -27,7 +27,7 @@ import {
   ISOLATE_FAULT_KIND,
   type FaultActionGenerator,
   type NemesisFaultKind,
-} from './troubles.ts';
+} from './fault-kinds.ts';
 import { drawVariedScenario } from './varied.ts';
 import type { SearchBranchPoint, CoverageHit, CoveragePointId } from '../../../model/coverage-points.ts';
 import { migrationCommandsOf } from '../../../scenario/document/migration-commands.ts';

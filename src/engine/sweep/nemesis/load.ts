@@ -5,7 +5,7 @@ import type { ScenarioDoc, WorkloadSpec } from '../../../scenario/document/docum
 import type { BankWorkload } from '../../../scenario/workloads/bank.ts';
 import { hasReadWorkloads } from '../../../scenario/workloads/traits.ts';
 import { electionTimeoutUsOf, oneOf } from './chance.ts';
-import type { FaultPrecondition } from './troubles.ts';
+import type { FaultPrecondition } from './fault-kinds.ts';
 
 /** The number of operations of one workload in a whole trial, so that a short trial is dense and a long one costs little more. */
 const RAW_OPERATIONS = [100, 200, 400] as const;

@@ -10,7 +10,7 @@ import { runTrial } from '../trial.ts';
 import { completeNemesisTarget } from './target.ts';
 import { drawFault } from './faults.ts';
 import { Nemesis } from './index.ts';
-import { nemesisFaultKindsOf } from './troubles.ts';
+import { nemesisFaultKindsOf } from './fault-kinds.ts';
 
 const drawn = (scenario: ScenarioDoc, count: number, asGiven = false) =>
   Array.from({ length: count }, (_, seed) => new Nemesis({ ...scenario, seed }, asGiven));

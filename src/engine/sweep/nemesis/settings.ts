@@ -4,7 +4,7 @@ import { SETTINGS } from '../../../model/settings/index.ts';
 import type { Setting } from '../../../model/settings/setting.ts';
 import { US_PER_MS } from '../../../model/time.ts';
 import { oneOf } from './chance.ts';
-import type { FaultPrecondition } from './troubles.ts';
+import type { FaultPrecondition } from './fault-kinds.ts';
 
 type Groups<T> = Record<string, Readonly<Record<string, T>> | undefined>;
 

@@ -4,10 +4,10 @@ import type { SimTime } from '../../../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { electionTimeoutUsOf, oneOf, drawSeveralByWeight } from './chance.ts';
-import type { FaultTrigger } from './cues.ts';
-import { faultTriggersOf } from './cues.ts';
-import type { NemesisFaultKind } from './troubles.ts';
-import { hasTargetServer, nemesisFaultKindsOf } from './troubles.ts';
+import type { FaultTrigger } from './fault-triggers.ts';
+import { faultTriggersOf } from './fault-triggers.ts';
+import type { NemesisFaultKind } from './fault-kinds.ts';
+import { hasTargetServer, nemesisFaultKindsOf } from './fault-kinds.ts';
 import {
   type SearchBranchPoint,
   COVERAGE_POINT_IDS,

@@ -1,4 +1,4 @@
-import { QuantileSketch } from '../../../base/sketch.ts';
+import { QuantileSketch } from '../../../base/quantile-sketch.ts';
 import type { ReadMethod } from '../../../model/reads.ts';
 import type { ClientFailure } from '../../../model/words/clients.ts';
 

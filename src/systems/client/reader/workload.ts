@@ -3,7 +3,7 @@ import type { StoreId } from '../../../model/ids.ts';
 import type { Labels } from '../../../model/placement/labels.ts';
 import type { ReadPolicy } from '../../../model/reads.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
-import { exponential } from '../../../sim/draw.ts';
+import { exponential } from '../../../sim/exponential.ts';
 import type { TxnSpec } from '../operations/txn-program.ts';
 import { DONE, Workload } from '../workload.ts';
 import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';

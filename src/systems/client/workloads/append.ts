@@ -1,7 +1,7 @@
 import type { Rng } from '../../../base/rng.ts';
 import { APPEND_LIST_TABLE_ID, recordKey } from '../../../model/record-key.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
-import { exponential } from '../../../sim/draw.ts';
+import { exponential } from '../../../sim/exponential.ts';
 import type { TxnSpec } from '../operations/txn-program.ts';
 import { DONE, Workload } from '../workload.ts';
 import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';

@@ -6,7 +6,7 @@ import type { TxnMode } from '../../../model/txn.ts';
 import { paddedValue } from '../../../model/value.ts';
 import type { TxnPurpose } from '../../../model/words/clients.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
-import { exponential } from '../../../sim/draw.ts';
+import { exponential } from '../../../sim/exponential.ts';
 import type { Program, TxnSpec } from '../operations/txn-program.ts';
 import { DONE, MEET, Workload } from '../workload.ts';
 import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';

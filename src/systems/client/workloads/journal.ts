@@ -6,7 +6,7 @@ import { ACCOUNTS_TABLE, encodeRow } from '../../../model/table-row.ts';
 import type { Table } from '../../../model/table-row.ts';
 import type { TxnMode } from '../../../model/txn.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
-import { exponential } from '../../../sim/draw.ts';
+import { exponential } from '../../../sim/exponential.ts';
 import type { TxnWork } from '../../tikv-client/txn/work.ts';
 import type { Ending } from '../operation.ts';
 import type { TxnSpec } from '../operations/txn-program.ts';

@@ -1,7 +1,7 @@
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
 import { must } from '../../../base/assert.ts';
 import type { Rng } from '../../../base/rng.ts';
-import { exponential } from '../../../sim/draw.ts';
+import { exponential } from '../../../sim/exponential.ts';
 import { keyOf } from '../keys.ts';
 import type { Ending } from '../operation.ts';
 import type { CasResult, CasSpec } from '../operations/cas.ts';

@@ -1,7 +1,7 @@
 import { AssertionError } from '../../../base/assert.ts';
 import type { Rng } from '../../../base/rng.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
-import { exponential } from '../../../sim/draw.ts';
+import { exponential } from '../../../sim/exponential.ts';
 import { valueOf, VALUES_PER_RUN } from '../keys.ts';
 import type { SingleSpec } from '../operations/single.ts';
 import { DONE, Workload } from '../workload.ts';

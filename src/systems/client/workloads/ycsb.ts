@@ -2,7 +2,7 @@ import { assert, must } from '../../../base/assert.ts';
 import type { Rng } from '../../../base/rng.ts';
 import { US_PER_S } from '../../../model/time.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
-import { exponential } from '../../../sim/draw.ts';
+import { exponential } from '../../../sim/exponential.ts';
 import { valueOf } from '../keys.ts';
 import type { Ending } from '../operation.ts';
 import type { SingleSpec } from '../operations/single.ts';

@@ -1,5 +1,5 @@
 import { must } from '../../../base/assert.ts';
-import { isDeepEqual } from '../../../base/same.ts';
+import { isDeepEqual } from '../../../base/deep-equal.ts';
 import type { ProcessId } from '../../../model/ids.ts';
 import { frontendProcessOf, computeProcessOf } from '../../../model/streaming/spec.ts';
 import type { RestartCause } from '../../../model/streaming/spec.ts';

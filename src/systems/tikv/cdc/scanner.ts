@@ -1,4 +1,4 @@
-import { workerTaskTagOfRegion } from '../../../model/effect.ts';
+import { workerTaskTagOfRegion } from '../../../model/fault-effect.ts';
 import type { RegionId } from '../../../model/ids.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
 import { readIndex } from '../raftstore/reads.ts';

@@ -1,5 +1,5 @@
 import { SHARED_EMPTY_LIST, sliceOrSharedEmpty } from '../../../base/lists.ts';
-import { workerTaskTagOfRegion } from '../../../model/effect.ts';
+import { workerTaskTagOfRegion } from '../../../model/fault-effect.ts';
 import type { MaxTsOrigin } from '../../../model/frame.ts';
 import type { PeerId, ProcessId, RegionId, StoreId } from '../../../model/ids.ts';
 import type { Peer as RegionPeer, Region } from '../../../model/region.ts';

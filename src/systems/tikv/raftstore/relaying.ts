@@ -1,4 +1,4 @@
-import { workerTaskTagOfRegion } from '../../../model/effect.ts';
+import { workerTaskTagOfRegion } from '../../../model/fault-effect.ts';
 import type { StoreId } from '../../../model/ids.ts';
 import type { Message as RaftMessage } from '../../../raft/index.ts';
 import type { ActorContext } from '../../../sim/actor.ts';

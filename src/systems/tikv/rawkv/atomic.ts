@@ -5,7 +5,7 @@ import type { Ts } from '../../../model/ts.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { BusyReason } from '../../../model/words/clients.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
-import { exponential } from '../../../sim/draw.ts';
+import { exponential } from '../../../sim/exponential.ts';
 import type { RawCas, RawCasResponse, RegionError } from '../msg.ts';
 import type { Peer } from '../raftstore/peer.ts';
 import { leaseHolds, readIndex } from '../raftstore/reads.ts';

@@ -16,7 +16,7 @@ import type { Store } from '../raftstore/state.ts';
 import { syncMaxTs } from '../raftstore/sync.ts';
 import type { TxnServer } from '../raftstore/observers.ts';
 import { STORAGE_LANE } from '../rawkv/service.ts';
-import { workerTaskTagOfRegion } from '../../../model/effect.ts';
+import { workerTaskTagOfRegion } from '../../../model/fault-effect.ts';
 import { flashback } from './flashback.ts';
 import { Actions, picksCommitTs, TXN_RULES, type TxnRules } from './percolator.ts';
 import { checkRequest, isFlashback, traceRefused } from './check.ts';

@@ -19,7 +19,7 @@ import {
   fieldErrorsForRefusal,
   parseTypedAction,
   withUniqueFaultId,
-} from './entries.ts';
+} from './field-texts.ts';
 import { FieldRow, FieldErrorMessage } from './field-row.tsx';
 import {
   formFieldsForAction,

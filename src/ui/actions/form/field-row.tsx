@@ -1,5 +1,5 @@
 import { type Ref, useId, useState } from 'react';
-import { useRealIds } from '../../widgets/use-ids.ts';
+import { useRealIds } from '../../widgets/use-real-ids.ts';
 import { type FormField, formStrings } from './fields.ts';
 import type { DropdownOption } from './options.ts';
 import { isBareNumber } from './values.ts';

@@ -2,8 +2,8 @@ import type { Action } from '../../../model/command.ts';
 import type { ActionFormRequest } from '../../offers/offer.ts';
 import { applyClickedAction } from '../../state/apply-click.ts';
 import { usePage } from '../../state/context.ts';
-import { fetchActionRefusals } from '../check-offers.ts';
-import { storyNeedsTestWrite } from '../take-verb.ts';
+import { fetchActionRefusals } from '../check-offered-actions.ts';
+import { storyNeedsTestWrite } from '../action-button-verbs.ts';
 import { ActionForm } from './action-form.tsx';
 
 /** A form that asks for the values of a new action, and then applies the action to the run like a clicked action button. */

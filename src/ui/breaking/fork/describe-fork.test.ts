@@ -3,7 +3,7 @@ import { testMessage, ms, parseTestTrace, testViolation } from '../../../model/f
 import type { ExplanationCard, ForkExplanation, SentMessage } from '../../../model/fork.ts';
 import { composeTs } from '../../../model/ts.ts';
 import type { ScenarioCommand } from '../../../scenario/document/document.ts';
-import { valueEqualityEvidence } from '../../causes/receipt-data.ts';
+import { valueEqualityEvidence } from '../../causes/evidence-data.ts';
 import type { BrokenRuleResult } from '../run-both.ts';
 import { makeTestBrokenRuleResult, makeTestFork } from '../testing.ts';
 import { processLaneName, formatSeconds, arrowLabel, describeFailureFork } from './describe-fork.ts';

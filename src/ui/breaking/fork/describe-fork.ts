@@ -18,7 +18,7 @@ import { commandLabel } from '../../state/command-labels.ts';
 import { forkEn, type ForkStrings } from '../../strings/en/fork/index.ts';
 import type { ForkFormatters } from '../../strings/fork-strings.ts';
 import { lazyStrings, tell } from '../../strings/index.ts';
-import type { ExpectedVersusFound } from '../../causes/receipt-data.ts';
+import type { ExpectedVersusFound } from '../../causes/evidence-data.ts';
 import { rewriteOutsideQuotes, KeyValueFormatter, stripQuoteMarks } from './quotes.ts';
 import type { BrokenRuleResult } from '../run-both.ts';
 import { shortTs } from '../../strings/format.ts';

@@ -8,8 +8,8 @@ import { useDisplayMode, useWindowSize } from '../../widgets/use-display-mode.ts
 import type { BrokenRuleResult } from '../run-both.ts';
 import { EventCardArrows } from './arrows.tsx';
 import { EARLIER_BARS_MARGIN_PX } from './history/extents.ts';
-import { LANE_NAMES_WIDTH_PX } from '../../lanes/drawing.ts';
-import { RaceHistoryDiagram } from './history/history-picture.tsx';
+import { LANE_NAMES_WIDTH_PX } from '../../lanes/diagram-layout.ts';
+import { RaceHistoryDiagram } from './history/race-history-diagram.tsx';
 import { misorderedValuesIn } from './misordered.ts';
 import { formatSeconds, describeFailureFork, forkStrings, type DescribedEventCard } from './describe-fork.ts';
 import { labelRaceHistory } from './history/labels.ts';

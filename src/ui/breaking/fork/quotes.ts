@@ -1,6 +1,6 @@
 import type { ExplanationEvent, ForkExplanation } from '../../../model/fork.ts';
 import { formatStatement, type AnyStatement } from '../../../model/words/statement.ts';
-import { balanceOfBankRow, keyInSentence, shortValue } from '../../base/short.ts';
+import { balanceOfBankRow, keyInSentence, shortValue } from '../../base/short-text.ts';
 import { shortenTimestampsInText } from '../../../model/ts.ts';
 import { say, currentVocabulary } from '../../strings/index.ts';
 import { MARKUP_BOUNDARY } from '../../strings/marked.ts';

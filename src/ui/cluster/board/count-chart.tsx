@@ -6,7 +6,7 @@ import { ChartSvg } from '../../chart/chart-svg.tsx';
 import type { Plot, PlotLayer, TimeAxis } from '../../chart/chart.ts';
 import { toStepLine } from '../../chart/samples.ts';
 import { linearScale } from '../../chart/scales.ts';
-import { ChartScrubber } from '../../chart/seeker.tsx';
+import { ChartScrubber } from '../../chart/chart-scrubber.tsx';
 import { xOfTime } from '../../chart/time-scale.ts';
 import { useColours } from '../../chart/use-colours.ts';
 import { usePage } from '../../state/context.ts';

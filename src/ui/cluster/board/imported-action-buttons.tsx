@@ -7,7 +7,7 @@ import { usePage, useUi } from '../../state/context.ts';
 import { say } from '../../strings/index.ts';
 import type { Strings } from '../../strings/index.ts';
 import { realStoreName, upstreamStores } from '../../subjects/imported.ts';
-import { MoreActionsMenu } from '../../actions/verbs.tsx';
+import { MoreActionsMenu } from '../../actions/action-button-bar.tsx';
 import { useImportedCluster } from './use-imported.ts';
 import { compareLayoutsWithOpenRun } from '../../state/navigate.ts';
 

@@ -1,7 +1,11 @@
 import { FolderOpen, X } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { addExampleClusterDump, addClusterDumpFiles, pastedClusterStore } from '../../state/pasted.ts';
+import {
+  addExampleClusterDump,
+  addClusterDumpFiles,
+  pastedClusterStore,
+} from '../../state/pasted-cluster.ts';
 import { say } from '../../strings/index.ts';
 
 let pastes = 0;

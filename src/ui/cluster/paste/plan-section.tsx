@@ -10,9 +10,9 @@ import type { ClusterFindings } from '../../../dump/questions/index.ts';
 import { LABEL_TEXT } from '../../../model/placement/labels.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { LIMITS } from '../../../scenario/document/limits.ts';
-import { pastedClusterStore } from '../../state/pasted.ts';
+import { pastedClusterStore } from '../../state/pasted-cluster.ts';
 import { say } from '../../strings/index.ts';
-import { ClusterFindingRow } from './fact-row.tsx';
+import { ClusterFindingRow } from './finding-row.tsx';
 import { PlannedStoreSizeBars } from './plan-bars.tsx';
 import { LocalizedSentences, useImportStrings } from './sentences.tsx';
 

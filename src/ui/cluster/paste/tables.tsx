@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { zoneOfStore } from '../../../dump/cluster.ts';
 import type { ImportedCluster } from '../../../dump/cluster.ts';
 import { describeKey } from '../../../dump/keys.ts';
-import type { Region, Store } from '../../../dump/read/reading.ts';
+import type { Region, Store } from '../../../dump/read/parsed-text.ts';
 import { formatBytes, formatInteger, formatMib } from '../../../dump/words/format.ts';
 import { say } from '../../strings/index.ts';
 import type { Strings } from '../../strings/index.ts';

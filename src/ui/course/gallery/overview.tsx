@@ -2,7 +2,7 @@ import { useRef, useState } from 'react';
 import type { PublishedDesignId } from '../../../scenario/library/designs.ts';
 import type { StoryMatch } from '../../../scenario/library/search.ts';
 import { say } from '../../strings/index.ts';
-import { CourseCards } from './design-cards.tsx';
+import { CourseCards } from './course-cards.tsx';
 import { storyFilterForDesign, topicFilters } from './filters.ts';
 import type { StoryFilter } from './filters.ts';
 import { StoryList } from './story-list.tsx';

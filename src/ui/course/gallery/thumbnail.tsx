@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import { readRecordings } from './thumbnails.ts';
 import text from './thumbnails.json?raw';
-import { StoryDiagram } from '../../pictures/subject-picture.tsx';
+import { StoryDiagram } from '../../pictures/story-diagram.tsx';
 
 export const THUMBNAIL_RECORDINGS = readRecordings(text);
 

@@ -3,7 +3,7 @@ import type { ExperimentState, UserWriteProgress } from '../../../model/experime
 import type { MessageFlow, MessageFlowSpec } from '../../../model/flow.ts';
 import { computeNodeNumberOf } from '../../narration/design-verbs/views.ts';
 import type { CommandEpisode } from '../../narration/episode.ts';
-import type { ProtocolStep } from '../../narration/evidence.ts';
+import type { ProtocolStep } from '../../narration/command-data.ts';
 import { stripMarkup } from '../../narration/markup.ts';
 import { describeCommandEpisode } from '../../narration/describe-episode.ts';
 import type { EpisodeNarrationInput } from '../../narration/describe-episode.ts';

@@ -2,7 +2,7 @@ import type { MessageFamily } from '../../../model/frame.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { clamp, overlaps, rect } from '../../base/geometry.ts';
 import type { Rect, Size } from '../../base/geometry.ts';
-import type { LaneDiagramLayout, PlacedLabel } from '../../lanes/drawing.ts';
+import type { LaneDiagramLayout, PlacedLabel } from '../../lanes/diagram-layout.ts';
 import type { FlowDiagram } from './columns.ts';
 import { DOT_PX, laneGapsCrossed, INSET_PX, placeColumns, labelWidth } from './place.ts';
 import type { PlacedColumn } from './place.ts';

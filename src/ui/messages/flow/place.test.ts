@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LANE_NAMES_WIDTH_PX } from '../../lanes/drawing.ts';
+import { LANE_NAMES_WIDTH_PX } from '../../lanes/diagram-layout.ts';
 import type { FlowColumn } from './columns.ts';
 import { laneGapsCrossed, INSET_PX, placeColumns, labelWidth } from './place.ts';
 import { makeArrowColumn, makeRoleColumn, makeStepColumn, testDiagram } from './testing.ts';

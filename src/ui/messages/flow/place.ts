@@ -1,5 +1,5 @@
 import { textWidth } from '../../base/text-width.ts';
-import { LANE_NAMES_WIDTH_PX } from '../../lanes/drawing.ts';
+import { LANE_NAMES_WIDTH_PX } from '../../lanes/diagram-layout.ts';
 import type { FlowColumn, FlowDiagram } from './columns.ts';
 
 export const LABEL_FONT = { px: 11.5, weight: 600 };

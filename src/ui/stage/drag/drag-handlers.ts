@@ -1,7 +1,7 @@
 import type { EntityRef } from '../../../model/inspection.ts';
 import { refTo } from '../../base/refs.ts';
-import { dropTargetsFor } from '../../offers/drops.ts';
-import type { DropTarget } from '../../offers/drops.ts';
+import { dropTargetsFor } from '../../offers/drop-targets.ts';
+import type { DropTarget } from '../../offers/drop-targets.ts';
 import type { OfferedOneClickAction } from '../../offers/offer.ts';
 import { offeredCutLinkActions, oneClickActionsOfKind } from '../../offers/offers.ts';
 import { applyClickedAction } from '../../state/apply-click.ts';

@@ -1,9 +1,9 @@
 import { useMemo } from 'react';
 import type { Frame } from '../../../model/frame.ts';
 import type { EntityRef } from '../../../model/inspection.ts';
-import { useCheckedOfferedActions } from '../../actions/check-offers.ts';
-import { dropTargetsFor } from '../../offers/drops.ts';
-import type { DropTarget } from '../../offers/drops.ts';
+import { useCheckedOfferedActions } from '../../actions/check-offered-actions.ts';
+import { dropTargetsFor } from '../../offers/drop-targets.ts';
+import type { DropTarget } from '../../offers/drop-targets.ts';
 import type { OfferedOneClickAction } from '../../offers/offer.ts';
 import { offeredCutLinkActions, oneClickActionsOfKind } from '../../offers/offers.ts';
 import { refTo, regionOfRef } from '../../base/refs.ts';

@@ -2,12 +2,12 @@ import type { RefObject } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import type { EntityRef } from '../../../model/inspection.ts';
 import type { Point } from '../../base/geometry.ts';
-import type { DropTarget } from '../../offers/drops.ts';
+import type { DropTarget } from '../../offers/drop-targets.ts';
 import { usePage, useUi } from '../../state/context.ts';
 import { entityRefOfEvent, useListeners } from '../../widgets/listeners.ts';
 import type { StageLayout } from '../layout.ts';
 import { DragOverlay } from './drag-overlay.tsx';
-import { DropActionMenu } from './drop-choice.tsx';
+import { DropActionMenu } from './drop-action-menu.tsx';
 import type { DragState } from './drag-state.ts';
 import { dragHandlers } from './drag-handlers.ts';
 

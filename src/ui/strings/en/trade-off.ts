@@ -1,4 +1,4 @@
-import { flatCurveWords, tradeOffRemarkWords } from '../../../model/words/point.ts';
+import { flatCurveWords, tradeOffRemarkWords } from '../../../model/words/trade-off.ts';
 
 /** One metric compared between two lines of a trade-off chart. `other` is '' if only one line has a value. */
 export interface MetricComparison {

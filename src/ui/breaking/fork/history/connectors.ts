@@ -4,7 +4,7 @@ import type { SimTime } from '../../../../model/time.ts';
 import { centre, clamp, inflateRect, overlaps, rect } from '../../../base/geometry.ts';
 import type { Point, Rect } from '../../../base/geometry.ts';
 import { DOT_PX, OPEN_BAR_OVERHANG_PX, PADDING_PX, labelWidth } from './extents.ts';
-import { type PlacedLabel, LANE_NAMES_WIDTH_PX } from '../../../lanes/drawing.ts';
+import { type PlacedLabel, LANE_NAMES_WIDTH_PX } from '../../../lanes/diagram-layout.ts';
 import type { LaneRowsLayout } from './rows.ts';
 import type { LabelledRaceHistory } from './labels.ts';
 

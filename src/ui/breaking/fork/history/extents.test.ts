@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';
 import { ms } from '../../../../model/fork-testing.ts';
-import { LANE_NAMES_WIDTH_PX } from '../../../lanes/drawing.ts';
+import { LANE_NAMES_WIDTH_PX } from '../../../lanes/diagram-layout.ts';
 import { makeTestBar, makeTestRaceHistory, makeTestMark } from '../../testing.ts';
 import {
   layoutHorizontalExtents,

@@ -1,5 +1,5 @@
 import { textWidth } from '../../../base/text-width.ts';
-import { LANE_NAMES_WIDTH_PX } from '../../../lanes/drawing.ts';
+import { LANE_NAMES_WIDTH_PX } from '../../../lanes/diagram-layout.ts';
 import type { LabelledRaceHistory, LabelledMark } from './labels.ts';
 import { columnTimeScale } from './time-columns.ts';
 

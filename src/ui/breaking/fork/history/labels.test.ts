@@ -6,7 +6,7 @@ import type {
   RaceDiagramData,
   RaceDiagramEvent,
   RaceStateId,
-} from '../../../../model/history.ts';
+} from '../../../../model/race-diagram.ts';
 import { makeTestBrokenRuleResult, makeTestFork } from '../../testing.ts';
 import { describeFailureFork } from '../describe-fork.ts';
 import { labelRaceHistory } from './labels.ts';

@@ -1,4 +1,4 @@
-import { isDeepEqual } from '../../../../base/same.ts';
+import { isDeepEqual } from '../../../../base/deep-equal.ts';
 import { isSlowMessage } from '../../../../model/fork.ts';
 import type { ExplanationCard, ExplanationEventKind, ForkExplanation } from '../../../../model/fork.ts';
 import type {
@@ -9,7 +9,7 @@ import type {
   RaceDiagramEvent,
   ForbiddenStateOverlap,
   RaceStateId,
-} from '../../../../model/history.ts';
+} from '../../../../model/race-diagram.ts';
 import type { ProcessId } from '../../../../model/ids.ts';
 import type { SimTime } from '../../../../model/time.ts';
 import { briefDuration } from '../../../strings/format.ts';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';
 import { testMessage, ms } from '../../../../model/fork-testing.ts';
 import { centre, overlaps as intersect, type Rect } from '../../../base/geometry.ts';
-import { LANE_NAMES_WIDTH_PX } from '../../../lanes/drawing.ts';
+import { LANE_NAMES_WIDTH_PX } from '../../../lanes/diagram-layout.ts';
 import { makeTestBar, makeTestRaceHistory, makeTestMark } from '../../testing.ts';
 import { labelWidth } from './extents.ts';
 import { layoutHistory } from './layout.ts';

@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../../model/ids.ts';
 import { clamp, rect } from '../../../base/geometry.ts';
 import type { Point, Rect } from '../../../base/geometry.ts';
-import type { PlacedLabel } from '../../../lanes/drawing.ts';
+import type { PlacedLabel } from '../../../lanes/diagram-layout.ts';
 import { DOT_PX, layoutHorizontalExtents, packRows } from './extents.ts';
 import type { HorizontalExtent } from './extents.ts';
 import { orderedLanes } from './lane-order.ts';

@@ -1,4 +1,4 @@
-import type { CellFormat, CellLocationKind } from '../../../../dump/read/reading.ts';
+import type { CellFormat, CellLocationKind } from '../../../../dump/read/parsed-text.ts';
 import { formatNames, formatInteger, formatMib, formatIds } from '../../../../dump/words/format.ts';
 import type { inputSentences } from '../../../../dump/words/inputs.ts';
 

@@ -1,0 +1,228 @@
+import type { RegionId, StoreId } from '../../model/ids.ts';
+import { encodeRawKey } from '../../model/key.ts';
+import { isDdlJobKey, isSyncpointKey } from '../../model/record-key.ts';
+import { rangeContains } from '../../model/region.ts';
+import type { KeyRange } from '../../model/region.ts';
+import type { EventOf, TraceRecord } from '../../model/trace.ts';
+import type { ViolationStatement } from '../../model/words/violations/index.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
+import { CheckBase } from '../check.ts';
+import type { AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
+import type { RegionColumn } from '../basis/region-state-table.ts';
+
+const INFO = {
+  id: 'snapshot-cut',
+  title: 'No gap or overlap between scan and stream',
+  words:
+    'A subscription’s stream carries exactly the changes applied after the snapshot of its incremental scan: each once, in log order, and none left over from an earlier subscription. All changes up to a resolved ts are sent before that resolved ts is published.',
+  source: 'tikv: components/cdc/src/initializer.rs',
+  noticeable: false,
+  kinds: [
+    'cdc.subscribed',
+    'cdc.snapshot-taken',
+    'cdc.sent',
+    'cdc.resolved',
+    'cdc.error',
+    'cdc.unsubscribed',
+    'raft.recovered',
+  ],
+} as const satisfies CheckInfo;
+
+/**
+ * The minimum number of recent writes kept per Region, to check a subscription whose snapshot is older than what other stores have applied.
+ * The list is cut back to this length when it is twice as long.
+ */
+const KEPT_MAX = 128;
+
+interface Write {
+  readonly index: number;
+  readonly key: string;
+  readonly ts: Ts;
+  /** True if a changefeed marked the write as a copy from the other cluster. */
+  readonly marked: boolean;
+}
+
+/** A subscription to a Region on one store. `expected` has the writes after its snapshot that were not sent yet, in log order. */
+interface Subscription {
+  readonly region: RegionId;
+  readonly store: StoreId;
+  readonly range: KeyRange;
+  readonly filterLoop: boolean;
+  /** The log index at which the subscription's snapshot was taken; -1 until then. */
+  readonly cut: number;
+  /**
+   * True if the check had already forgotten some writes after the index of the subscription's snapshot. The CDC stream may then send writes
+   * that the check does not know.
+   */
+  readonly partial: boolean;
+  readonly expected: Write[];
+}
+
+interface Recent {
+  writes: Write[];
+  /** The log index up to which old writes have been removed from `writes`. */
+  forgotten: number;
+}
+
+const NOTHING: Recent = { writes: [], forgotten: 0 };
+
+class SnapshotCut extends CheckBase {
+  private readonly writes: AppliedWriteTracker;
+  private readonly recent: RegionColumn<Recent>;
+  /** The open subscriptions by `store/region/request`. `ofRegion` lists those keys for each Region. */
+  private subscriptions = new Map<string, Subscription>();
+  private ofRegion = new Map<RegionId, readonly string[]>();
+
+  /** True if writes of both clusters are tracked, because a recovery tool may subscribe to the downstream cluster too. */
+  private readonly both: boolean;
+
+  constructor({ rows, writes, hasPoints }: SharedCheckState) {
+    super(INFO, writes);
+    this.recent = rows.byRegion(INFO.id, (recent) => ({
+      writes: recent.writes.slice(),
+      forgotten: recent.forgotten,
+    }));
+    this.writes = writes;
+    this.both = hasPoints;
+  }
+
+  observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
+    this.writes.observe(record, (write) => this.onEffective(write));
+    const event = record.event;
+    switch (event.kind) {
+      case 'cdc.subscribed': {
+        const { region, store, startKey, endKey, filterLoop = false } = event;
+        const name = nameOf(event);
+        const range = { startKey, endKey };
+        this.subscriptions.set(name, {
+          region,
+          store,
+          range,
+          filterLoop,
+          cut: -1,
+          partial: false,
+          expected: [],
+        });
+        this.ofRegion.set(region, [...(this.ofRegion.get(region) ?? []), name]);
+        return;
+      }
+      case 'cdc.snapshot-taken':
+        this.onCut(event);
+        return;
+      case 'cdc.sent':
+        if (event.from === 'delta' && !isSyncpointKey(event.key) && !isDdlJobKey(event.key))
+          this.onDelta(event, record, report);
+        return;
+      case 'cdc.resolved':
+        this.onResolved(event, record, report);
+        return;
+      case 'cdc.error':
+      case 'cdc.unsubscribed':
+        this.end(nameOf(event));
+        return;
+      case 'raft.recovered':
+        for (const [name, each] of [...this.subscriptions]) if (each.store === event.store) this.end(name);
+        return;
+    }
+  }
+
+  clone(basis: SharedCheckState): SnapshotCut {
+    const copy = new SnapshotCut(basis);
+    copy.evaluations = this.evaluations;
+    for (const [name, each] of this.subscriptions)
+      copy.subscriptions.set(name, { ...each, expected: each.expected.slice() });
+    copy.ofRegion = new Map(this.ofRegion);
+    return copy;
+  }
+
+  private onEffective(write: WriteProposal): void {
+    if (write.cluster !== 'upstream' && !this.both) return;
+    const { region, index, key, ts } = write;
+    const entry: Write = { index, key, ts, marked: 'source' in write };
+    let recent = this.recent.get(region);
+    if (recent === undefined) this.recent.set(region, (recent = { writes: [], forgotten: 0 }));
+    if (recent.writes.length >= 2 * KEPT_MAX) {
+      recent.writes = recent.writes.slice(-KEPT_MAX);
+      recent.forgotten = (recent.writes[0] as Write).index;
+    }
+    recent.writes.push(entry);
+    for (const name of this.ofRegion.get(region) ?? []) {
+      const known = this.subscriptions.get(name);
+      if (known === undefined || known.cut < 0 || index <= known.cut) continue;
+      if (wants(known, entry)) known.expected.push(entry);
+    }
+  }
+
+  private onCut(event: EventOf<'cdc.snapshot-taken'>): void {
+    const name = nameOf(event);
+    const known = this.subscriptions.get(name);
+    if (known === undefined) return;
+    const { writes, forgotten } = this.recent.get(event.region) ?? NOTHING;
+    // Another store may already have applied entries beyond this store's snapshot.
+    const expected = writes.filter((write) => write.index > event.index && wants(known, write));
+    const partial = event.index < forgotten;
+    this.subscriptions.set(name, { ...known, cut: event.index, partial, expected });
+  }
+
+  private onDelta(event: EventOf<'cdc.sent'>, record: TraceRecord, report: ReportViolation): void {
+    const name = nameOf(event);
+    const known = this.subscriptions.get(name);
+    if (known === undefined) return;
+    this.evaluations++;
+    const at = known.expected.findIndex((write) => write.ts === event.ts && write.key === event.key);
+    if (at !== 0) {
+      const skipped = known.expected[0];
+      const { region, requestId, store, key, ts } = event;
+      const sent = [region, requestId, store, key, ts] as const;
+      const unexpected = known.cut < 0 ? 'snapshot-cut.before-snapshot' : 'snapshot-cut.sent-again';
+      const says: ViolationStatement =
+        at > 0 && skipped !== undefined
+          ? ['snapshot-cut.out-of-order', ...sent, skipped.key, skipped.ts]
+          : [unexpected, ...sent];
+      if (at > 0 || !known.partial) report(this.violation(record, region, store, says));
+    }
+    known.expected.splice(0, at + 1);
+  }
+
+  private onResolved(event: EventOf<'cdc.resolved'>, record: TraceRecord, report: ReportViolation): void {
+    const { store, regions, requestIds, ts } = event;
+    for (let i = 0; i < regions.length; i++) {
+      const subscription = { store, region: regions[i] as RegionId, requestId: requestIds[i] as number };
+      const name = nameOf(subscription);
+      const known = this.subscriptions.get(name);
+      if (known === undefined) continue;
+      this.evaluations++;
+      const late = known.expected.find((write) => write.ts <= ts);
+      if (late === undefined) continue;
+      const { region, requestId } = subscription;
+      const says = ['snapshot-cut.not-sent', region, requestId, store, ts, late.key, late.ts] as const;
+      report(this.violation(record, region, store, says));
+      this.subscriptions.set(name, { ...known, expected: known.expected.filter((write) => write.ts > ts) });
+    }
+  }
+
+  private end(name: string): void {
+    const known = this.subscriptions.get(name);
+    if (known === undefined) return;
+    this.subscriptions.delete(name);
+    const left = (this.ofRegion.get(known.region) ?? []).filter((each) => each !== name);
+    if (left.length === 0) this.ofRegion.delete(known.region);
+    else this.ofRegion.set(known.region, left);
+  }
+}
+
+function wants({ range, filterLoop }: Subscription, { key, marked }: Write): boolean {
+  return !(filterLoop && marked) && rangeContains(range, encodeRawKey(key));
+}
+
+function nameOf(event: {
+  readonly store: StoreId;
+  readonly region: RegionId;
+  readonly requestId: number;
+}): string {
+  return `${event.store}/${event.region}/${event.requestId}`;
+}
+
+export const scanStreamBoundaryCheck: CheckSpec = { ...INFO, create: (basis) => new SnapshotCut(basis) };

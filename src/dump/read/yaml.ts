@@ -1,0 +1,162 @@
+import { parseAllDocuments, visit } from 'yaml';
+import type { Document } from 'yaml';
+import { asJsonFields, asJsonArray, asNonNegativeNumber, asJsonText } from './json.ts';
+import type { JsonFields, Json } from './json.ts';
+import { readKubernetes } from './kubernetes.ts';
+import { reportBadCell } from './parsed-text.ts';
+import type { ParsedText } from './parsed-text.ts';
+import { serverAtAddress } from './servers.ts';
+
+/** Reads the layout of a cluster that may not exist yet: tiup's topology file, or the resources of TiDB Operator. */
+
+/** Matches a line with which a topology file or a Kubernetes resource begins. */
+export const YAML_FIRST_LINE =
+  /^\s*(?:(?:global|monitored|server_configs|component_versions|topology|spec|metadata|rbac|pd|tikv|[a-z_]+_servers):\s*(?:#.*|[[{].*)?$|(?:apiVersion|kind|clusterName|tidb_version): )/;
+const YAML_LINE = /^(?:[\w."'/-]+:(?:\s|$)|- |---|<<:)/;
+/** The most characters of YAML that are read: far more than a thousand servers need. */
+const YAML_CHARS_MAX = 1_000_000;
+/**
+ * The YAML library's limit on aliases, raised from its default of 100. The library multiplies the uses of an anchor by those of the anchors
+ * within it.
+ */
+const ALIASES_MAX = 5_000;
+
+interface AliasFault {
+  readonly fault: 'no-anchor' | 'aliases';
+  readonly at: number;
+  readonly name: string;
+}
+
+/** Returns the offset at which the YAML that begins at `at` ends: before a code fence, a prompt or prose. */
+export function yamlEnd(text: string, at: number): number {
+  const lines = text.slice(at, at + YAML_CHARS_MAX).split('\n');
+  const indent = lines[0]?.search(/\S/) ?? 0;
+  let end = at;
+  for (const line of lines) {
+    const words = line.trim();
+    const isDeeper = line.search(/\S/) > indent && !words.startsWith('```');
+    if (words !== '' && !words.startsWith('#') && !isDeeper && !YAML_LINE.test(words)) break;
+    if (/^(?:Error|Warning|Cluster \w+): /.test(line)) break;
+    end += line.length + 1;
+  }
+  return end;
+}
+
+/**
+ * Adds a YAML text to the parse result, up to its first syntax error. Returns whether the text was recognised, and the offset of that
+ * error.
+ */
+export function readYaml(
+  yaml: string,
+  into: ParsedText,
+): { isRead: boolean; mistake: number | null; alias?: AliasFault | undefined } {
+  const indent = new RegExp(`^ {0,${yaml.search(/\S/)}}---`, 'gm');
+  let text = yaml.replaceAll(indent, (mark) => '---'.padEnd(mark.length));
+  let mistake: number | null = null;
+  let documents: readonly Document[] = [];
+  try {
+    // Keep all YAML values as strings: a label `01` is not the number 1.
+    const parse = () =>
+      parseAllDocuments(text, { schema: 'failsafe', merge: true, uniqueKeys: false, logLevel: 'silent' });
+    documents = parse();
+    const [error] = documents.flatMap(({ errors }) => errors);
+    if (error !== undefined) {
+      mistake = error.pos[0];
+      text = text.slice(0, text.lastIndexOf('\n', mistake) + 1);
+      documents = parse();
+    }
+    const values = documents.map((each) => asJsonFields(each.toJS({ maxAliasCount: ALIASES_MAX }) as Json));
+    const isWhole = mistake === null;
+    const topologies = values.filter((each) => readTopology(each, isWhole, into));
+    return { isRead: readKubernetes(values, isWhole, into) || topologies.length > 0, mistake };
+  } catch {
+    // Converting the YAML to values throws only for a faulty alias or excessively deep nesting.
+    return { isRead: false, mistake: mistake ?? 0, alias: aliasFault(documents) };
+  }
+}
+
+/**
+ * Returns the YAML alias to blame for a failure: the first without an anchor, or else, since the aliases must have expanded too far, the
+ * last one.
+ */
+function aliasFault(documents: readonly Document[]): AliasFault | undefined {
+  let found: AliasFault | undefined;
+  for (const document of documents) {
+    const anchors = new Set<string | undefined>();
+    visit(document, {
+      Value: (_, { anchor }) => void anchors.add(anchor),
+      Alias: (_, { source: name, range }) => {
+        if (found?.fault !== 'no-anchor')
+          found = { fault: anchors.has(name) ? 'aliases' : 'no-anchor', at: range?.[0] ?? 0, name };
+      },
+    });
+  }
+  return found;
+}
+
+const ROLES = [
+  ['pd', 'client_port', 2379],
+  ['tikv', 'port', 20160],
+  ['tiflash', 'flash_service_port', 3930],
+] as const;
+
+/** Reads tiup's `topology.yaml`, the output of `show-config`, or `meta.yaml`, which nests the same under `topology`. */
+function readTopology(document: JsonFields, isWhole: boolean, into: ParsedText): boolean {
+  const file = { ...document, ...asJsonFields(document['topology']) };
+  const common = asJsonFields(file['server_configs']);
+  const of = (role: string): JsonFields[] =>
+    asJsonArray(file[`${role}_servers`])
+      .map(asJsonFields)
+      .filter(({ host }) => asJsonText(host) !== '');
+  const servers = ROLES.flatMap(([role, portName, usual]) =>
+    of(role).flatMap((server) => {
+      const config = settingsOf([
+        common[role === 'tiflash' ? 'tiflash-learner' : role],
+        server['config'],
+        server['learner_config'],
+      ]);
+      const labels = [...config].flatMap(([name, value]) => {
+        const label = /^(?:server\.)?labels\.(.+)/.exec(name)?.[1];
+        return label === undefined ? [] : [[label.toLowerCase(), value] as const];
+      });
+      const host = asJsonText(server['host']);
+      if (asJsonText(server[portName]) !== '' && asNonNegativeNumber(server[portName]) === null)
+        reportBadCell(into, null, `${host}: ${portName}`, 'count', server[portName]);
+      const address = `${host.includes(':') ? `[${host}]` : host}:${asNonNegativeNumber(server[portName]) ?? usual}`;
+      return serverAtAddress(role, address, { labels: new Map(labels) }) ?? [];
+    }),
+  );
+  const config = settingsOf([common['pd'], ...of('pd').map((server) => server['config'])]);
+  if (servers.length === 0) return false;
+  // A topology file without PD, or without TiKV, is not a whole cluster but an input for tiup's `scale-out`.
+  const isCluster = isWhole && of('pd').length > 0 && of('tikv').length > 0;
+  into.serverLists.push({
+    servers,
+    extent: isCluster ? 'all' : 'part',
+    hasAllMembers: isCluster,
+    isPlanned: true,
+  });
+  if (isWhole && !isCluster) into.assumed.push(['assumed.scale-out']);
+  into.version = asJsonText(file['tidb_version']) || into.version;
+  for (const [name, value] of config) {
+    const [, section, setting = ''] =
+      /^(replication|schedule|replication-mode)\.(?:dr-auto-sync\.)?([\w-]+)$/.exec(name) ?? [];
+    if (section === 'replication-mode')
+      into.placement.mode.set(setting === section ? 'mode' : setting, value);
+    else if (section !== undefined) into.plannedConfig.set(setting, value);
+  }
+  into.kinds.add('layout');
+  return true;
+}
+
+/** Flattens tiup's settings to dotted names, since tiup treats `a.b: 1` and `a: {b: 1}` alike. Later sections override earlier ones. */
+function settingsOf(sections: readonly (Json | undefined)[]): Map<string, string> {
+  const settings = new Map<string, string>();
+  const walk = (value: Json | undefined, path: readonly string[]): void => {
+    if (Array.isArray(value)) settings.set(path.join('.'), value.map(asJsonText).join(','));
+    else if (typeof value === 'string') settings.set(path.join('.'), value.trim());
+    else for (const [name, inner] of Object.entries(asJsonFields(value))) walk(inner, [...path, name]);
+  };
+  for (const section of sections) walk(section, []);
+  return settings;
+}

@@ -1,0 +1,81 @@
+import type { MessageFlowSpec } from '../../model/flow.ts';
+import type { RegionId } from '../../model/ids.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import { entitiesNamedIn, valuesAtFieldPath } from './named-entities.ts';
+
+/** What a command's message diagram is about: the Regions, spans and key named by the command and by the events of its steps. */
+export interface MessageFlowScope {
+  readonly regions: readonly RegionId[];
+  readonly spans: readonly string[];
+  readonly key: string | null;
+  /** True if the message diagram includes a PD election, in which case each PD member gets its own lane. */
+  readonly isPd: boolean;
+}
+
+/** Returns the trace record of each step of a command; null for a step at the time of the command, or at a time without records. */
+export function traceRecordOfEachStep(
+  { action, from, steps }: MessageFlowSpec,
+  records: readonly TraceRecord[],
+): (TraceRecord | null)[] {
+  const key = keyOf(action);
+  return steps.map(({ at, record }) => {
+    const then = at === from ? [] : records.filter((each) => each.at === at);
+    // Some steps of a command, such as "caught up", have only a time and no trace record. For those, pick a record of that time.
+    return (
+      then.find(({ n }) => n === record) ??
+      then.find(({ event }) => key !== null && entitiesNamedIn(event).keys.includes(key)) ??
+      then.at(-1) ??
+      null
+    );
+  });
+}
+
+/**
+ * A narrated step of a command, such as "captures follow it", points to the last of several similar trace records. Returns all those
+ * records since the previous step.
+ */
+export function recordsSimilarToSteps(
+  { action, from, steps }: MessageFlowSpec,
+  own: readonly (TraceRecord | null)[],
+  records: readonly TraceRecord[],
+): TraceRecord[] {
+  const { regions } = messageFlowScopeOf(action, own, []);
+  const isAbout = ({ event }: TraceRecord) =>
+    entitiesNamedIn(action).regions.length === 0 ||
+    entitiesNamedIn(event).regions.some((id) => regions.includes(id));
+  const sortOf = ({ event }: TraceRecord) => [event.kind, ...valuesAtFieldPath(event, 'role')].join();
+  return own.flatMap((record, i) => {
+    if (record === null || record.n !== steps[i]?.record) return [];
+    const since = steps[i - 1]?.at ?? from;
+    return records.filter(
+      (other) =>
+        since < other.at &&
+        other.at <= record.at &&
+        other.event.kind === record.event.kind &&
+        sortOf(other) === sortOf(record) &&
+        isAbout(other),
+    );
+  });
+}
+
+export function messageFlowScopeOf(
+  action: MessageFlowSpec['action'],
+  own: readonly (TraceRecord | null)[],
+  like: readonly TraceRecord[],
+): MessageFlowScope {
+  const events = [...own, ...like].flatMap((record) => record?.event ?? []);
+  // An event with a list of Regions, such as a resolved ts, is about none of them in particular.
+  const names = [action, ...events.filter((event) => !('regions' in event))].map(entitiesNamedIn);
+  return {
+    regions: [...new Set(names.flatMap(({ regions }) => regions))],
+    spans: [...new Set(names.flatMap(({ spans }) => spans))],
+    key: keyOf(action),
+    isPd: events.some(({ kind }) => kind === 'pd.elected'),
+  };
+}
+
+/** The key that a command is about; null if it also names a Region, since the key is then only a boundary. */
+function keyOf(action: MessageFlowSpec['action']): string | null {
+  const { regions, keys } = entitiesNamedIn(action);
+  return regions.length === 0 ? (keys[0] ?? null) : null;
+}

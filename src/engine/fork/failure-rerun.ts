@@ -1,0 +1,51 @@
+import { VIOLATION_GRACE_US } from '../../model/fork.ts';
+import type { TimedViolation } from '../../model/fork.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { isSameFailure } from './same-failure.ts';
+import { advanceRuleTrial } from './search.ts';
+import { RunWithRuleSwitch } from './trial.ts';
+import type { TimeSlicedTask } from './time-slicing.ts';
+
+const KEYFRAMES_MAX = 24;
+
+/**
+ * Reruns a scenario with fewer commands. Returns whether the same failure occurs, and how many events that took. While it works, it yields
+ * `share` as its progress.
+ */
+export type FailureRerun = (
+  scenario: ScenarioDoc,
+  share: number,
+) => TimeSlicedTask<{ readonly fails: boolean; readonly events: number }>;
+
+/**
+ * Returns a function that reruns a scenario with fewer commands and looks for the same violation. Runs that share their first commands
+ * agree up to the next one, so each continues from a saved copy of an earlier run.
+ */
+export function createFailureRerun({ commands }: ScenarioDoc, harm: TimedViolation): FailureRerun {
+  const keyframes = new Map<string, RunWithRuleSwitch>();
+  const isHarm = (found: TimedViolation) => isSameFailure(found, harm, commands);
+  return function* (scenario, share) {
+    const until = harm.at + VIOLATION_GRACE_US;
+    const moments = [
+      ...new Set(scenario.commands.flatMap(({ at }) => (at > 0 && at <= until ? at - 1 : []))),
+    ];
+    const keyAt = (moment: number) => keyOf(scenario.commands, moment);
+    const known = [...keyframes].filter(([key, { run }]) => key === keyAt(run.world.now));
+    const [newest] = known.map(([, each]) => each).sort((a, b) => b.run.world.now - a.run.world.now);
+    const trial = newest?.withCommandsOf(scenario) ?? RunWithRuleSwitch.of(scenario, '', false, harm);
+    const { world } = trial.run;
+    const before = world.handled;
+    const fails = () => trial.violations.some(isHarm);
+    for (const moment of moments.filter((each) => each > world.now)) {
+      yield* advanceRuleTrial(trial, moment, fails, share);
+      if (world.now === moment && !fails() && keyframes.size < KEYFRAMES_MAX)
+        keyframes.set(keyAt(moment), trial.fork(Infinity));
+    }
+    yield* advanceRuleTrial(trial, until, fails, share);
+    return { fails: fails(), events: world.handled - before };
+  };
+}
+
+function keyOf(commands: readonly ScenarioCommand[], moment: number): string {
+  return JSON.stringify([moment, commands.filter(({ at }) => at <= moment)]);
+}

@@ -1,0 +1,31 @@
+import type { Rng } from '../../base/rng.ts';
+import type { RegionId, StoreId } from '../../model/ids.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { pick } from '../random-draws.ts';
+
+/** The Region and stores at which random faults and operations are aimed. Most failures need two or three events in the same place. */
+export interface FaultInjectionTarget {
+  readonly scenario: ScenarioDoc;
+  readonly region: RegionId;
+  /** The store that is likely to lead the Region. A wrong guess may make a command impossible, which does no harm. */
+  readonly leader: StoreId;
+  /** The store that is chosen when a fault affects one store: the leader, or another store. */
+  readonly victim: StoreId;
+  readonly stores: readonly StoreId[];
+  readonly rng: Rng;
+}
+
+/** Draws the Region and stores for an incident. The victim is one of the `preferred` processes, if any of those is a store. */
+export function drawFaultInjectionTarget(
+  scenario: ScenarioDoc,
+  rng: Rng,
+  region = rng.between(1, scenario.cluster.splitKeys.length + 1),
+  preferred: readonly string[] = [],
+): FaultInjectionTarget {
+  const stores = scenario.cluster.stores.map((_, i) => i + 1);
+  // Regions are numbered from 1. Assume that their initial leaders were assigned to the stores round-robin.
+  const leader = 1 + ((region - 1) % stores.length);
+  const named = stores.filter((store) => preferred.includes(`store-${store}`));
+  const victim = pick(named.length > 0 ? named : [leader, pick(stores, rng)], rng);
+  return { scenario, region, leader, victim, stores, rng };
+}

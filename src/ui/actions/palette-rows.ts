@@ -1,0 +1,70 @@
+import { type DraftAction, formatAction } from '../../scenario/actions/index.ts';
+import { parseAction } from '../../scenario/actions/parse-action.ts';
+import { legacyMenuLabel } from '../offers/legacy-label.ts';
+import {
+  isOneClickAction,
+  type OfferedMenuAction,
+  offerOneClickAction as readyOffer,
+} from '../offers/offer.ts';
+import { formEn } from '../strings/en/form.ts';
+import type { Strings } from '../strings/index.ts';
+import {
+  EMPTY_ACTION_DRAFTS,
+  formFieldsForAction,
+  actionOrFaultKind,
+  actionKindStrings,
+} from './form/fields.ts';
+
+/** A row of the command palette. */
+export interface CommandPaletteRow {
+  readonly words: string;
+  readonly hint: string;
+  /** Extra search terms that match this row. */
+  readonly searchWords?: string;
+  readonly impossible: string;
+  readonly group: keyof Strings['palette']['groups'];
+  readonly offer?: OfferedMenuAction;
+  readonly run: () => void;
+}
+
+/** Returns the text of a palette row that the search matches against. It is unique to the row. */
+export function searchTextOfPaletteRow({ group, words, hint, searchWords = '' }: CommandPaletteRow): string {
+  return `${words}\t${hint}\t${searchWords}\t${group}`;
+}
+
+export function paletteRowForAction(
+  offer: OfferedMenuAction,
+  take: (offer: OfferedMenuAction) => void,
+): CommandPaletteRow {
+  const { words, impossible, group, action } = offer;
+  const hint = isOneClickAction(offer) ? formatAction(action) : actionOrFaultKind(action);
+  return {
+    words,
+    impossible,
+    group,
+    offer,
+    hint,
+    searchWords: legacyMenuLabel(offer),
+    run: () => take(offer),
+  };
+}
+
+/** Returns a palette row for every kind of action and fault. A row whose action has parameters opens a form for them. */
+export function paletteRowsForActionKinds(
+  take: (offer: OfferedMenuAction) => void,
+  ask: (draft: DraftAction) => void,
+): readonly CommandPaletteRow[] {
+  return EMPTY_ACTION_DRAFTS.map((draft) => {
+    const [title, , also = ''] = actionKindStrings(draft);
+    const [english, , alsoEnglish = ''] = actionKindStrings(draft, formEn);
+    const row = {
+      group: 'declared',
+      hint: actionOrFaultKind(draft),
+      searchWords: `${also} ${english} ${alsoEnglish}`,
+    } as const;
+    const whole = formFieldsForAction(draft).length === 0 ? parseAction(draft.do) : null;
+    return whole?.ok === true
+      ? { ...paletteRowForAction(readyOffer('processes', whole.value, title, []), take), ...row }
+      : { ...row, words: `${title} …`, impossible: '', run: () => ask(draft) };
+  });
+}

@@ -1,0 +1,189 @@
+import type { Frame } from '../../model/frame.ts';
+import { mostLaggingDelivery } from '../../model/outcome.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
+import type { Ts } from '../../model/ts.ts';
+import { matchViolation, violationCase } from '../../model/words/violations/cases.ts';
+import type { ViolationMatchCase } from '../../model/words/violations/cases.ts';
+import type { ViolationStatement } from '../../model/words/violations/index.ts';
+import { inconclusiveEvidence } from './evidence-data.ts';
+import type { EvidenceValue, EvidenceValueLabel, ValueComparisonEvidence } from './evidence-data.ts';
+import { shortTs } from '../strings/format.ts';
+
+/** An ordering guarantee: a number is never below its bound or, with `isLimit`, never above it. */
+interface Order {
+  readonly labels: readonly [bound: EvidenceValueLabel, next: EvidenceValueLabel];
+  /** The two numbers that the check reported: the bound, and the number that violates it. */
+  readonly reported: readonly [bound: number, next: number];
+  readonly kinds: readonly TraceKind[];
+  /**
+   * `next` extracts from a trace event the number that must be in order, and `bound` the number that it is compared with. Both are used on
+   * the run without the violation. Without `bound`, each number is compared with the previous one.
+   */
+  readonly next: (event: TraceEvent) => number | false;
+  readonly bound?: (event: TraceEvent) => number | false;
+  readonly isLimit?: true;
+  /** Set if the two compared numbers are plain values and not timestamps. */
+  readonly isPlain?: true;
+}
+
+const belowResolved = (region: number, resolved: Ts, ts: Ts): Order => ({
+  labels: ['resolved', 'nextWrite'],
+  reported: [resolved, ts],
+  kinds: ['cdc.resolved', 'raw.proposed', 'txn.commit-proposed'],
+  bound: (event) => event.kind === 'cdc.resolved' && event.regions.includes(region) && event.ts,
+  next: (event) =>
+    (event.kind === 'raw.proposed' || event.kind === 'txn.commit-proposed') &&
+    event.cluster === 'upstream' &&
+    event.region === region &&
+    event.ts,
+});
+
+const ORDERS: readonly ViolationMatchCase<Order | null>[] = [
+  violationCase(['tso-monotonic.granted-again'], ([_id, _pd, _to, from, _before, last]) => ({
+    labels: ['granted', 'next'],
+    reported: [last, from],
+    kinds: ['tso.granted'],
+    next: (event) => event.kind === 'tso.granted' && event.last,
+  })),
+  violationCase(['tso-window.bound-fell'], ([_id, _pd, savedMs, _before, beforeMs]) => ({
+    labels: ['saved', 'next'],
+    reported: [beforeMs, savedMs],
+    kinds: ['tso.window-saved'],
+    next: (event) => event.kind === 'tso.window-saved' && event.savedMs,
+    isPlain: true,
+  })),
+  violationCase(['causality.earlier'], ([_id, key, ts, _store, acknowledged]) => ({
+    labels: ['stamped', 'nextWrite'],
+    reported: [acknowledged, ts],
+    kinds: ['client.acked'],
+    next: (event) =>
+      event.kind === 'client.acked' && event.key === key && event.op !== 'get' && event.ts > 0 && event.ts,
+  })),
+  violationCase(['provider-order.went-back'], ([_id, store, ts, [_reason, floor]]) => ({
+    labels: ['granted', 'nextWrite'],
+    reported: [floor, ts],
+    kinds: ['raw.stamped'],
+    next: (event) => event.kind === 'raw.stamped' && event.store === store && event.ts,
+  })),
+  violationCase(['resolved-ts-safety.late-write'], ([_id, region, _key, ts, _store, _publisher, resolved]) =>
+    belowResolved(region, resolved, ts),
+  ),
+  violationCase(['resolved-ts-safety.sent'], ([_id, region, _store, _key, ts, _request, state]) =>
+    state[0] === 'subscription.resolved' ? belowResolved(region, state[1], ts) : null,
+  ),
+  violationCase(['sink-order.beyond-resolved'], ([_id, _capture, _key, ts, span, resolved]) => ({
+    labels: ['resolved', 'copied'],
+    reported: [resolved, ts],
+    kinds: ['puller.resolved', 'sink.wrote'],
+    bound: (event) => event.kind === 'puller.resolved' && event.span === span && event.ts,
+    next: (event) => event.kind === 'sink.wrote' && event.span === span && event.ts,
+    isLimit: true,
+  })),
+  violationCase(['owner-writes.went-back'], ([_id, changefeed, before, checkpoint]) => ({
+    labels: ['checkpoint', 'next'],
+    reported: [before, checkpoint],
+    kinds: ['changefeed.persisted'],
+    next: (event) =>
+      event.kind === 'changefeed.persisted' && event.changefeed === changefeed && event.checkpoint,
+  })),
+  violationCase(['sink-memory.over-quota'], ([_id, store, used, quota]) => ({
+    labels: ['quota', 'used'],
+    reported: [quota, used],
+    kinds: ['cdc.sink-memory'],
+    bound: () => quota,
+    next: (event) => event.kind === 'cdc.sink-memory' && event.store === store && event.used,
+    isLimit: true,
+    isPlain: true,
+  })),
+];
+
+/** Every kind of trace record that `ORDERS` reads. */
+export const ORDER_CHECK_TRACE_KINDS: readonly TraceKind[] = [
+  'tso.granted',
+  'tso.window-saved',
+  'client.acked',
+  'raw.stamped',
+  'raw.proposed',
+  'txn.commit-proposed',
+  'cdc.resolved',
+  'cdc.sink-memory',
+  'puller.resolved',
+  'sink.wrote',
+  'changefeed.persisted',
+];
+
+const orderOf = (says: ViolationStatement): Order | null => matchViolation(ORDERS, says) ?? null;
+
+export const orderCheckTraceKindsFor = (says: ViolationStatement): readonly TraceKind[] =>
+  orderOf(says)?.kinds ?? [];
+
+export const isOrderViolation = (says: ViolationStatement): boolean => orderOf(says) !== null;
+
+/** True if the violation is of a progress guarantee, which stalls a changefeed when broken. */
+export const isProgressViolation = ([name]: ViolationStatement): boolean =>
+  name.startsWith('resolved-ts-progress.') || name === 'store-id.outdated';
+
+/**
+ * Returns the evidence (receipt) for a violation with no wrong read, sum or row: how long a changefeed has waited, or the two numbers of an
+ * ordering guarantee. Null if the violation has neither.
+ */
+export function orderOrProgressEvidence(
+  says: ViolationStatement,
+  at: SimTime,
+  frame: Frame,
+  records: readonly TraceRecord[],
+): ValueComparisonEvidence | null {
+  const [check = ''] = says[0].split('.');
+  const { violations = 0 } = frame.checks.find(({ id }) => id === check) ?? {};
+  if (isProgressViolation(says))
+    return { form: 'value', ...waitOf(frame), sign: null, holds: violations === 0 };
+  const isReported = records.some(
+    (record) =>
+      record.at === at && record.event.kind === 'check.violated' && record.event.says[0] === says[0],
+  );
+  const order = orderOf(says);
+  if (order === null) return null;
+  const [bound, next, nextAt] = isReported ? [...order.reported, at] : pairNear(order, at, records);
+  const shown = (value: number | null) => (value === null || order.isPlain ? value : shortTs(value as Ts));
+  const told: EvidenceValue = { label: order.labels[0], at: null, value: shown(bound) };
+  const found: EvidenceValue = { label: order.labels[1], at: nextAt, value: shown(next) };
+  if (bound === null || next === null) return inconclusiveEvidence(told, found);
+  const sign = signOf(bound, next);
+  return { form: 'value', told, found, sign, holds: !isReported && sign !== (order.isLimit ? '<' : '>') };
+}
+
+function signOf(a: number, b: number): '<' | '=' | '>' {
+  if (a === b) return '=';
+  return a < b ? '<' : '>';
+}
+
+/**
+ * Returns the first number of an ordered sequence in the trace at or after `moment`, or else the last before it, with the bound that this
+ * number had to respect.
+ */
+function pairNear(order: Order, moment: SimTime, records: readonly TraceRecord[]) {
+  let bound: number | null = null;
+  let pair: readonly [bound: number | null, next: number | null, at: SimTime | null] = [null, null, null];
+  for (const { at, event } of records) {
+    const next = order.next(event);
+    if (next !== false) pair = [bound, next, at];
+    if (next !== false && at >= moment) break;
+    const raised = (order.bound ?? order.next)(event);
+    if (raised !== false) bound = Math.max(bound ?? raised, raised);
+  }
+  return pair[1] === null ? ([bound, null, null] as const) : pair;
+}
+
+function waitOf({ at, outcome }: Frame): Pick<ValueComparisonEvidence, 'told' | 'found' | 'waitUs'> {
+  const { lagMs = null, overtaken } = mostLaggingDelivery(outcome.delivery, 'changefeed') ?? {};
+  const seconds = (us: number) => `${(us / 1e6).toFixed(1)} s`;
+  const copiedUpTo =
+    lagMs === null || overtaken !== undefined ? '–' : seconds(Math.max(0, at - lagMs * US_PER_MS));
+  return {
+    told: { label: 'now', at: null, value: seconds(at) },
+    found: { label: 'copiedUpTo', at: null, value: copiedUpTo },
+    ...(lagMs !== null && { waitUs: lagMs * US_PER_MS }),
+  };
+}

@@ -1,0 +1,143 @@
+import type { ProcessId } from '../../model/ids.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { ClientOp, TraceRecord } from '../../model/trace.ts';
+import { valueEqualityEvidence, inconclusiveEvidence } from './evidence-data.ts';
+import type { EvidenceValue, ValueComparisonEvidence } from './evidence-data.ts';
+
+/** Identifies a client's read of a key by its start time `since`. `written` is the last value acknowledged before that read. */
+export interface ReadEvidenceQuery {
+  readonly key: string;
+  readonly client: ProcessId;
+  readonly since: SimTime;
+  readonly written: string | null;
+}
+
+export interface ClientOperation {
+  readonly client: ProcessId;
+  readonly op: ClientOp;
+  readonly since: SimTime;
+  /** The value that the operation writes. */
+  readonly value: string | null;
+  readonly expected: string | null;
+  /** When the operation was acknowledged; Infinity if never. */
+  at: SimTime;
+  /** The value that a read or a compare-and-swap found. */
+  got: string | null;
+  /** True if the operation writes: false for a read, and for a compare-and-swap that found another value. */
+  writes: boolean;
+}
+
+/** The operations on a key, in the order in which they began. */
+export function clientOperationsOnKey(records: readonly TraceRecord[], key: string): ClientOperation[] {
+  const all = new Map<number, ClientOperation>();
+  for (const { at, event } of records) {
+    if (event.kind === 'client.invoked' && event.key === key) {
+      const { client, op, value, expected = null } = event;
+      all.set(event.request, {
+        client,
+        op,
+        since: at,
+        value,
+        expected,
+        at: Infinity,
+        got: null,
+        writes: op !== 'get',
+      });
+    } else if (event.kind === 'client.acked' && event.key === key) {
+      const known = all.get(event.request);
+      if (known === undefined) continue;
+      known.at = at;
+      known.got = event.value;
+      if (event.op === 'cas' && event.ts === 0) known.writes = false;
+    }
+  }
+  return [...all.values()];
+}
+
+function ackedBefore(operations: readonly ClientOperation[], moment: SimTime): ClientOperation | undefined {
+  return operations
+    .filter(({ writes, at }) => writes && at <= moment)
+    .sort((a, b) => a.at - b.at)
+    .at(-1);
+}
+
+export function readEvidenceQueryFromTrace(
+  records: readonly TraceRecord[],
+  key: string,
+  client: ProcessId,
+  at: SimTime,
+): ReadEvidenceQuery {
+  const operations = clientOperationsOnKey(records, key);
+  const since =
+    operations.findLast((each) => each.op === 'get' && each.client === client && each.at <= at)?.since ?? at;
+  return { key, client, since, written: ackedBefore(operations, since)?.value ?? null };
+}
+
+/**
+ * Returns the client's read that began nearest to `since`. The match is not exact, because a workload's timing differs once two runs have
+ * diverged.
+ */
+export function readNearestInTime(
+  { client, since }: ReadEvidenceQuery,
+  operations: readonly ClientOperation[],
+): ClientOperation | undefined {
+  return operations
+    .filter((each) => each.op === 'get' && each.client === client)
+    .sort((a, b) => Math.abs(a.since - since) - Math.abs(b.since - since))[0];
+}
+
+export function readVersusWriteEvidence(
+  asked: ReadEvidenceQuery,
+  records: readonly TraceRecord[],
+): ValueComparisonEvidence {
+  const { key } = asked;
+  const operations = clientOperationsOnKey(records, key);
+  const read = readNearestInTime(asked, operations);
+  const slipOf = (write: ClientOperation | undefined, by: SimTime): EvidenceValue =>
+    write === undefined || write.at > by
+      ? { label: 'unacked', of: key, at: write?.since ?? null, value: write?.value ?? null }
+      : { label: 'acked', of: key, at: write.at, value: write.value };
+  const writes = operations.filter((each) => each.writes);
+  const same = writes.findLast(({ value }) => value === asked.written);
+  if (read === undefined || read.at === Infinity) {
+    const found: EvidenceValue = { label: 'unanswered', of: key, at: read?.since ?? null, value: '…' };
+    return inconclusiveEvidence(slipOf(same, Number.MAX_VALUE), found);
+  }
+  const found: EvidenceValue = { label: 'read', of: key, at: read.at, value: read.got };
+  const last = ackedBefore(operations, read.since);
+  // A write that was under way may have taken effect, whether or not its client heard of it.
+  const seen =
+    read.got === (last?.value ?? null)
+      ? last
+      : (writes.findLast(
+          ({ value, since, at }) => value === read.got && since <= read.at && at > (last?.since ?? 0),
+        ) ?? last);
+  const receipt = valueEqualityEvidence(slipOf(seen, read.at), found);
+  return receipt.holds === true &&
+    same !== undefined &&
+    same !== seen &&
+    same.since <= read.at &&
+    same.at > read.at
+    ? { ...receipt, told: slipOf(same, read.at), sign: null }
+    : receipt;
+}
+
+/**
+ * Compares the last compare-and-swap that succeeded by `at` with the write acknowledged before it: the swap must have found that write's
+ * value.
+ */
+export function compareAndSwapEvidence(
+  key: string,
+  at: SimTime,
+  records: readonly TraceRecord[],
+): ValueComparisonEvidence {
+  const won = clientOperationsOnKey(records, key)
+    .filter((each) => each.writes && each.at < Infinity)
+    .sort((a, b) => a.at - b.at);
+  const swap = won.findLast((each) => each.op === 'cas' && each.at <= at);
+  const before = swap === undefined ? undefined : won[won.indexOf(swap) - 1];
+  return valueEqualityEvidence(
+    { label: 'swapped', of: key, at: before?.at ?? null, value: before?.value ?? null },
+    { label: 'swapFound', of: key, at: swap?.at ?? null, value: swap?.expected ?? null },
+  );
+}

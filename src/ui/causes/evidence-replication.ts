@@ -1,0 +1,142 @@
+import type { ChangefeedId } from '../../model/ids.ts';
+import { parseAccountBalance } from '../../model/short-sql.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { EventOf, TraceRecord } from '../../model/trace.ts';
+import { TS_MAX, TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import { valueEqualityEvidence } from './evidence-data.ts';
+import type { KeyComparisonRow, RowComparisonEvidence, ValueComparisonEvidence } from './evidence-data.ts';
+
+/**
+ * The grounds for claiming that the downstream cluster has upstream's data: replication has finished, a checkpoint, or a syncpoint or
+ * recovery at `ts`.
+ */
+export type ClustersEqualClaim =
+  | { readonly is: 'at-rest' }
+  | { readonly is: 'checkpoint'; readonly changefeed: ChangefeedId }
+  | { readonly is: 'point'; readonly ts: Ts };
+
+type Write = EventOf<'raw.proposed' | 'txn.commit-proposed'> & { readonly at: SimTime };
+
+/** The writes proposed by `now`, without those that a later leader's writes show to have been overwritten in the log. */
+function writesOf(records: readonly TraceRecord[], now: SimTime): Write[] {
+  const writes = records.flatMap(({ at, event }) =>
+    at <= now && (event.kind === 'raw.proposed' || event.kind === 'txn.commit-proposed')
+      ? [{ ...event, at }]
+      : [],
+  );
+  const firsts = new Map<string, Write>();
+  for (const write of writes) {
+    const id = `${write.cluster} ${write.region} ${write.term}`;
+    if (!firsts.has(id)) firsts.set(id, write);
+  }
+  const terms = [...firsts.values()];
+  // A write is lost if a later term began at or before its index. A term begins with an empty entry, one index before the leader's first
+  // write.
+  const isLost = ({ cluster, region, term, index }: Write) =>
+    terms.some(
+      (first) =>
+        first.cluster === cluster && first.region === region && first.term > term && first.index - 1 <= index,
+    );
+  return writes.filter((write) => !isLost(write));
+}
+
+function newest(writes: readonly Write[], cluster: Write['cluster'], upTo: Ts): Map<string, Write> {
+  const found = new Map<string, Write>();
+  for (const write of writes)
+    if (write.cluster === cluster && write.ts <= upTo && write.ts >= (found.get(write.key)?.ts ?? 0))
+      found.set(write.key, write);
+  return found;
+}
+
+/** Returns the timestamps at which to read upstream and downstream in order to check the claim that they are equal. */
+function boundsOf(
+  claim: ClustersEqualClaim,
+  records: readonly TraceRecord[],
+  now: SimTime,
+): readonly [Ts, Ts] {
+  if (claim.is === 'at-rest') return [TS_MAX, TS_MAX];
+  let bounds: readonly [Ts, Ts] = [TS_ZERO, TS_MAX];
+  for (const { at, event } of records) {
+    if (at > now) break;
+    if (claim.is === 'checkpoint') {
+      if (event.kind === 'changefeed.checkpoint' && event.changefeed === claim.changefeed)
+        bounds = [event.checkpoint, TS_MAX];
+    } else if (event.kind === 'syncpoint.written' && event.primaryTs <= claim.ts)
+      bounds = [event.primaryTs, event.secondaryTs];
+    else if (event.kind === 'recovery.ended') bounds = [event.claimedTs, TS_MAX];
+  }
+  return bounds;
+}
+
+/**
+ * Compares upstream and downstream for every key that `claim` says is replicated, and for replicated keys that only downstream has, in key
+ * order.
+ */
+export function compareReplicatedKeys(
+  claim: ClustersEqualClaim,
+  records: readonly TraceRecord[],
+  now: SimTime,
+): KeyComparisonRow[] {
+  const writes = writesOf(records, now);
+  const [upTo, asOf] = boundsOf(claim, records, now);
+  const [here, there] = [newest(writes, 'upstream', upTo), newest(writes, 'recovery', asOf)];
+  return [...new Set([...here.keys(), ...there.keys()])].sort().flatMap((key): KeyComparisonRow[] => {
+    const [owed, copy] = [here.get(key), there.get(key)];
+    const version = owed ?? copy;
+    // Skip rows that belong to the downstream cluster itself, such as the table of syncpoints.
+    if (version === undefined || (owed === undefined && version.sourceTs === TS_ZERO)) return [];
+    const found = copy?.value ?? null;
+    // The downstream copy may legitimately be newer than the checkpoint.
+    const isAhead = claim.is === 'checkpoint' && copy !== undefined && copy.sourceTs > (owed?.ts ?? 0);
+    const told = isAhead ? found : (owed?.value ?? null);
+    const present = told === null ? 'extra' : 'stale';
+    const wrong = found === null ? 'missing' : present;
+    return [{ key, told, found, status: told === found ? 'equal' : wrong }];
+  });
+}
+
+export function replicatedRowsEvidence(
+  claim: ClustersEqualClaim,
+  all: readonly KeyComparisonRow[],
+  keys: readonly string[],
+): RowComparisonEvidence {
+  const differing = all.filter(({ status }) => status !== 'equal').length;
+  const rows = keys.map((key): KeyComparisonRow => {
+    const row = all.find((each) => each.key === key);
+    return { key, told: row?.told ?? null, found: row?.found ?? null, status: row?.status ?? 'equal' };
+  });
+  return { form: 'rows', claim: claim.is, differing, rows, holds: all.length === 0 ? null : differing === 0 };
+}
+
+/**
+ * Compares the bank's correct total with the total furthest from it in any downstream snapshot of all accounts, leaving out the newest
+ * snapshots.
+ */
+export function downstreamBankSumEvidence(records: readonly TraceRecord[]): ValueComparisonEvidence {
+  const writes = writesOf(records, Infinity).filter(({ value }) => parseAccountBalance(value) !== null);
+  const sumOf = (accounts: Iterable<Write>) =>
+    [...accounts].reduce((sum, { value }) => sum + (parseAccountBalance(value) ?? 0), 0);
+  const opened = new Map<string, Write>();
+  for (const write of writes)
+    if (write.cluster === 'upstream' && !opened.has(write.key)) opened.set(write.key, write);
+  const right = sumOf(opened.values());
+  const copies = writes.filter(({ cluster }) => cluster === 'recovery').sort((a, b) => a.ts - b.ts);
+  const held = new Map<string, Write>();
+  // The keys of the newest transactions may not all be committed yet.
+  const settled = (records.at(-1)?.at ?? 0) - COMMIT_US;
+  let worst: { readonly at: SimTime; readonly sum: number } | null = null;
+  for (const [i, write] of copies.entries()) {
+    if (write.at > settled) break;
+    held.set(write.key, write);
+    if (copies[i + 1]?.ts === write.ts || held.size < opened.size) continue;
+    const sum = sumOf(held.values());
+    if (worst === null || Math.abs(sum - right) >= Math.abs(worst.sum - right)) worst = { at: write.at, sum };
+  }
+  return valueEqualityEvidence(
+    { label: 'upstreamSum', at: null, value: right },
+    { label: 'copiedSum', at: worst?.at ?? null, value: worst?.sum ?? null },
+  );
+}
+
+const COMMIT_US = 200_000;

@@ -1,0 +1,75 @@
+import { penTextWidth } from '../base/pen.ts';
+import type { PlotLayer, TimeAxis } from './chart.ts';
+import { text } from './shapes.ts';
+import type { Shape } from './shapes.ts';
+import { xOfTime } from './time-scale.ts';
+import type { PaintContext } from '../stage/render-state.ts';
+import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
+import { isTestWrite } from '../../scenario/document/test-write.ts';
+
+/** Returns the times of the commands in the chart's window, for their marks. A test write gets no mark, because it is labelled at its dot. */
+function commandMarks({ state: { marks, commands, episode }, now }: PaintContext, { window }: TimeAxis) {
+  return marks.flatMap(({ at, command: index }) => {
+    const command = commands[index ?? -1];
+    if (command === undefined || at < window.from || at > now) return [];
+    if (isContinueRunCommand(command) || isTestWrite(command, commands)) return [];
+    return { at, isTold: episode?.spec.commands.includes(index ?? -1) === true };
+  });
+}
+
+/**
+ * Returns vertical lines for the commands and violations in the chart's window. The commands that the current sentence describes are
+ * highlighted.
+ */
+export function eventMarkLayers(context: PaintContext, axis: TimeAxis): PlotLayer[] {
+  const { colours, state, now } = context;
+  const line = { is: 'mark', width: 1.3 } as const;
+  return [
+    ...commandMarks(context, axis).map(({ at, isTold }) => ({
+      ...line,
+      at,
+      ...(isTold ? { colour: colours.accent } : { colour: colours.ink3, opacity: 0.5 }),
+    })),
+    ...state.marks.flatMap(({ at, kind }) =>
+      kind === 'violation' && axis.window.from <= at && at <= now ? { ...line, at, colour: colours.bad } : [],
+    ),
+  ];
+}
+
+/** The shade and the edges of the range that is selected, or is being dragged. */
+export function selectedRangeLayers({ state, colours }: PaintContext): PlotLayer[] {
+  const range = state.draggedRange ?? state.range;
+  if (range === null) return [];
+  const edges = [range.from, range.to].map((at): PlotLayer => ({
+    is: 'mark',
+    at,
+    colour: colours.water,
+    width: 1,
+  }));
+  return [{ is: 'band', ...range, colour: colours.water, opacity: 0.12 }, ...edges];
+}
+
+/** Returns a large number drawn beside the playhead, with its caption below unless the layout is compact. */
+export function playheadValueShapes(
+  context: PaintContext,
+  axis: TimeAxis,
+  y: number,
+  figure: string,
+  meaning: string,
+  colour: string,
+): Shape[] {
+  const { layout, colours, unit, now } = context;
+  const x = xOfTime(axis, now);
+  const large = { colour, size: layout.isCompact ? 15 : 21, weight: 700, halo: colours.panel };
+  // While the timeline is dragged, the playhead can come so close to the right edge that the number must go on its left.
+  const fits = x + 8 + penTextWidth(context, figure, large) <= axis.box.x + axis.box.w + 4;
+  const [left, align] = fits ? ([x + 8, 'left'] as const) : ([x - 8, 'right'] as const);
+  const first = text(figure, left, y, { ...large, align });
+  if (layout.isCompact) return [first];
+  const small = {
+    colour: colour === colours.accent ? colour : colours.ink2,
+    size: 12.5,
+    halo: colours.panel,
+  };
+  return [first, text(meaning, left, y + Math.max(14, 18 * unit), { ...small, align })];
+}

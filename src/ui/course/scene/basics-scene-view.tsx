@@ -1,0 +1,182 @@
+import { CircleCheck, Hourglass } from 'lucide-react';
+import type { PaneOptions } from '../../../scenario/library/staging.ts';
+import { VoteDots } from '../../causes/vote-dots.tsx';
+import { formatWrite } from '../../causes/log-entries.tsx';
+import { useIsSpoilerHidden } from '../../pictures/use-is-spoiler-hidden.ts';
+import type { Lesson } from '../../state/lesson.ts';
+import { briefDuration } from '../../strings/format.ts';
+import { say } from '../../strings/index.ts';
+import type { KeyWrite } from '../../subjects/replicas.ts';
+import { MessageArrows, SpeechBubble, ElectionTimerDial } from './election.tsx';
+import { positionStyle } from './position-style.ts';
+import { buildRaftBasicsScene, type RaftBasicsScene, type SceneStore } from './scene.ts';
+import { useSceneInput } from './use-scene-input.ts';
+import type { WriteProgress } from './writes.ts';
+import './write-scene.css';
+
+/** Formats a duration with a no-break space, so that a narrow card does not wrap between the number and its unit. */
+const timeOf = (us: number) => briefDuration(us).replace(' ', '\u00a0');
+
+/** The picture of the cluster in the Basics lessons: the client's writes, each store's role, disk and log, and the tally towards a majority. */
+export function RaftBasicsSceneView({ lesson }: { lesson: Lesson }) {
+  const moment = useSceneInput(lesson);
+  if (moment === null) return null;
+  const words = say.course.scene;
+  const { showsElection = false, showsTimers = false } = lesson.panes;
+  const scene = buildRaftBasicsScene(moment, showsElection);
+  const { now, stores, puts, talk, staleRead } = scene;
+  const newest = puts.at(-1);
+  const committed = puts.findLastIndex(({ isCommitted }) => isCommitted);
+  return (
+    <section
+      className="write-scene"
+      aria-label={words.name}
+      data-election={showsElection || undefined}
+      data-timers={showsTimers || undefined}
+    >
+      <h2 className="write-client" data-parts="write:client">
+        {words.client}
+      </h2>
+      {puts.map((put, slot) => (
+        <Request key={slot} {...{ put, slot, now }} isNewest={put === newest} />
+      ))}
+      {stores.map((store, row) => (
+        <Store key={store.id} {...{ scene, store, row }} panes={lesson.panes} />
+      ))}
+      {talk !== null && <MessageArrows talk={talk} rows={stores.map(({ id }) => id)} />}
+      {committed >= 0 && (
+        <p className="write-commit" style={positionStyle({ slot: committed })}>
+          <span>{say.causes.log.committed}</span>
+        </p>
+      )}
+      {newest !== undefined &&
+        (staleRead === null ? <Count scene={scene} put={newest} /> : <Loss put={newest} found={staleRead} />)}
+    </section>
+  );
+}
+
+interface RequestProps {
+  readonly put: WriteProgress;
+  readonly slot: number;
+  readonly now: number;
+  readonly isNewest: boolean;
+}
+
+function Request({ put, slot, now, isNewest }: RequestProps) {
+  const words = say.course.scene;
+  const { answeredUs } = put;
+  return (
+    <p
+      className="write-request"
+      data-parts="write:request"
+      style={positionStyle({ slot })}
+      data-newest={isNewest || undefined}
+    >
+      <b>put {formatWrite(put)}</b>{' '}
+      <span data-ok={answeredUs !== null || undefined}>
+        {answeredUs === null ? <Hourglass aria-hidden="true" /> : <CircleCheck aria-hidden="true" />}
+        {answeredUs === null ? words.waits(timeOf(now - put.at)) : words.ok(timeOf(answeredUs))}
+      </span>
+    </p>
+  );
+}
+
+interface StoreProps {
+  readonly scene: RaftBasicsScene;
+  readonly store: SceneStore;
+  readonly row: number;
+  readonly panes: PaneOptions;
+}
+
+function Store({ scene: { puts, talk, count, staleRead }, store, row, panes }: StoreProps) {
+  const { showsElection, showsTimers } = panes;
+  const words = say.course.scene;
+  const { id, role, term, isStalled, timer } = store;
+  const [hidesTerm, hidesTimer] = [useIsSpoilerHidden('terms'), useIsSpoilerHidden('timers')];
+  const savedUs = puts.at(-1)?.copies[row]?.savedUs ?? null;
+  return (
+    <section
+      className="write-store"
+      style={positionStyle({ row })}
+      data-role={role}
+      data-parts={`write:${role} write:store-${id}`}
+      aria-label={words.store(id)}
+    >
+      <p className="write-name">
+        <b>{words.store(id)}</b> <span>{words.roles[role]}</span>{' '}
+        {showsElection && !hidesTerm && <small>{say.causes.log.term(term)}</small>}
+      </p>
+      {showsTimers && !hidesTimer && timer !== null && <ElectionTimerDial {...timer} />}
+      <p className="write-disk" data-parts="write:disks" data-stalled={isStalled || undefined}>
+        <svg viewBox="0 0 36 40" aria-hidden="true">
+          <path d="M2 8v24c0 8 32 8 32 0V8" />
+          <ellipse cx="18" cy="8" rx="16" ry="6" />
+          {isStalled && <path d="M14 21v10m8-10v10" strokeWidth="3" />}
+        </svg>
+        <span>{isStalled ? words.stalls : words.disk}</span>
+      </p>
+      {puts.map((put, slot) => (
+        <Entry key={slot} {...{ put, slot, row }} />
+      ))}
+      {talk !== null && <SpeechBubble talk={talk} store={id} />}
+      {puts.length > 0 && staleRead === null && (
+        <p className="write-saved" data-saved={savedUs !== null || undefined}>
+          <VoteDots dots={count.dots.slice(row, row + 1)} />
+          {!showsElection && <span>{savedUs === null ? words.notYet : `+${briefDuration(savedUs)}`}</span>}
+        </p>
+      )}
+    </section>
+  );
+}
+
+function Entry({ put, slot, row }: { put: WriteProgress; slot: number; row: number }) {
+  const { state, isFresh = false } = put.copies[row] ?? {};
+  if (state === undefined) return null;
+  const words = { ...say.causes.log.states, ...say.course.scene.copies };
+  return (
+    <p className="log-entry" style={positionStyle({ slot })} data-state={state} data-parts={`write:${state}`}>
+      {state !== 'missing' && <b data-write="">{formatWrite(put)}</b>}{' '}
+      <small data-fresh={isFresh || undefined}>{words[isFresh ? 'fresh' : state]}</small>
+    </p>
+  );
+}
+
+/**
+ * Shows how many stores count towards a majority. When it counts the disks that hold a committed write, it also draws the reply's path back
+ * to the client.
+ */
+function Count({ scene: { count, puts }, put }: { scene: RaftBasicsScene; put: WriteProgress }) {
+  const words = say.course.scene.counts[count.of];
+  const { dots } = count;
+  const yes = dots.filter((dot) => dot === 'yes').length;
+  const isEnough = 2 * yes > dots.length;
+  return (
+    <>
+      <i className="write-bracket" />
+      {count.of === 'disks' && put.isCommitted && (
+        <i
+          className="write-way"
+          style={positionStyle({ slot: puts.length - 1 })}
+          data-arrived={put.answeredUs !== null || undefined}
+          aria-hidden="true"
+        >
+          <b>OK</b>
+        </i>
+      )}
+      <p className="write-count" data-parts="write:count" data-enough={isEnough || undefined}>
+        <b>{words.tally(yes, dots.length)}</b> <VoteDots dots={dots} />
+        <span>{isEnough ? words.enough : words.tooFew}</span>
+      </p>
+    </>
+  );
+}
+
+/** Shown instead of the majority tally when a read did not return an acknowledged write. */
+function Loss({ put, found }: { put: KeyWrite; found: KeyWrite }) {
+  const words = say.course.scene;
+  return (
+    <p className="write-count" data-parts="write:loss">
+      <span>{words.reads}</span> <b>{formatWrite(found)}</b> <span>{words.instead(formatWrite(put))}</span>
+    </p>
+  );
+}

@@ -1,0 +1,186 @@
+import { X } from 'lucide-react';
+import { useState } from 'react';
+import {
+  scenarioReseededAt,
+  RERUNS_PER_BRANCH_POINT,
+  branchTimesOfFailingRun,
+  expectsRecovery,
+} from '../../hunt/index.ts';
+import type {
+  BranchPointResults,
+  FailingRun,
+  BranchedRerunResults,
+  HuntState,
+  CommandsAfterBranchPoint,
+} from '../../hunt/index.ts';
+import { formatTimeToMs } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { fractionOnEqualColumnAxis } from '../chart/time-scale.ts';
+import { say } from '../strings/index.ts';
+import { commandEffectLanes } from './command-rows.ts';
+import { commandLabel } from '../state/command-labels.ts';
+
+type Open = (scenario: ScenarioDoc, at: SimTime) => void;
+
+const LATERS: readonly CommandsAfterBranchPoint[] = ['dropped', 'kept'];
+const LANES_MAX = 4;
+
+/** For each moment of the shrunk failing run, shows how many of the random continuations (futures) from that moment fail. */
+export function FailingContinuationsChart({ state, onOpen }: { state: HuntState; onOpen: Open }) {
+  const { shrunk, futures } = state;
+  const [later, setLater] = useState<CommandsAfterBranchPoint>('dropped');
+  const words = say.hunt.futures;
+  return (
+    <section className="hunt-chart" aria-label={words.name}>
+      <header>
+        <h2>{words.name}</h2>
+        <p>
+          {words.note(RERUNS_PER_BRANCH_POINT)}{' '}
+          {shrunk !== null && expectsRecovery(shrunk.scenario) && words.healed}
+        </p>
+        <span aria-hidden="true">{words.later}</span>
+        <fieldset className="switch" aria-label={words.later}>
+          {LATERS.map((each) => (
+            <button key={each} type="button" aria-pressed={each === later} onClick={() => setLater(each)}>
+              {words.laters[each]}
+            </button>
+          ))}
+        </fieldset>
+      </header>
+      <div className="hunt-plot">
+        {shrunk === null || futures === null ? (
+          <p>{words[whyNone(state)]}</p>
+        ) : (
+          <Plot run={shrunk} futures={futures} later={later} onOpen={onOpen} />
+        )}
+      </div>
+    </section>
+  );
+}
+
+function whyNone({ phase, stopped, shrunk }: HuntState): 'waiting' | 'afterHarm' | 'stopped' {
+  if (stopped && shrunk !== null) return 'stopped';
+  return phase === 'harm' ? 'afterHarm' : 'waiting';
+}
+
+function Plot({
+  run,
+  futures,
+  later,
+  onOpen,
+}: {
+  run: FailingRun;
+  futures: BranchedRerunResults;
+  later: CommandsAfterBranchPoint;
+  onOpen: Open;
+}) {
+  const { scenario, finding } = run;
+  const curve = futures[later];
+  const moments = [...new Set([...branchTimesOfFailingRun(run), ...curve.map(({ at }) => at)])].sort(
+    (a, b) => a - b,
+  );
+  const percent = (at: SimTime) => 100 * fractionOnEqualColumnAxis(moments, at);
+  const from = later === 'dropped' ? futures.inevitable?.at : undefined;
+  const words = say.hunt.futures;
+  const isBeforeStep = (at: SimTime) => at > 0 && scenario.commands.some((command) => command.at === at + 1);
+  return (
+    <>
+      {from !== undefined && <div className="hunt-doomed" style={{ left: `${percent(from)}%` }} />}
+      <div className="hunt-bouquets">
+        {moments.map((at) => {
+          const branching = curve.find((each) => each.at === at);
+          if (branching === undefined) return <span key={at} />;
+          const failed = branching.fails.filter(Boolean).length;
+          const when = isBeforeStep(at) ? words.justBefore(formatTimeToMs(at + 1)) : formatTimeToMs(at);
+          const label = words.open(when, failed, RERUNS_PER_BRANCH_POINT);
+          const escaped = Math.max(0, branching.fails.indexOf(false));
+          return (
+            <button
+              key={at}
+              type="button"
+              title={label}
+              aria-label={label}
+              data-fails={failed > 0 || undefined}
+              onClick={() => onOpen(scenarioReseededAt(scenario, at, later, escaped), at)}
+            >
+              <b className="num">
+                {failed}
+                <small>/{RERUNS_PER_BRANCH_POINT}</small>
+              </b>
+              <Bouquet branching={branching} />
+            </button>
+          );
+        })}
+      </div>
+      <div className="hunt-run">
+        {from !== undefined && <i style={{ left: `${percent(from)}%` }} />}
+        <span style={{ left: `${percent(finding.seenAt)}%` }}>
+          <X aria-hidden="true" />
+        </span>
+      </div>
+      <div className="hunt-times num" aria-hidden="true">
+        {moments.map((at) => (
+          <span key={at} data-decisive={at === from || undefined}>
+            {isBeforeStep(at) ? '' : words.seconds((at / 1e6).toFixed(2))}
+          </span>
+        ))}
+      </div>
+      <ol className="hunt-lanes">
+        {commandEffectLanes(scenario.commands)
+          .map((lane) => ({ ...lane, index: scenario.commands.indexOf(lane.command) }))
+          .slice(-LANES_MAX)
+          .map(({ command, until, index }) => {
+            const left = percent(command.at);
+            const right = until === 'end' ? 100 : percent(until ?? command.at);
+            return (
+              <li key={index}>
+                <i style={{ left: `${left}%`, width: `${right - left}%` }} />
+                {/* A command's label goes left of its start if the start is near the right edge. */}
+                <span
+                  data-left={left > 60 || undefined}
+                  style={left > 60 ? { left: 0, right: `${100 - left}%` } : { left: `${left}%`, right: 0 }}
+                >
+                  {commandLabel(command, scenario.commands)}
+                </span>
+              </li>
+            );
+          })}
+      </ol>
+    </>
+  );
+}
+
+/**
+ * The positions of the twelve dots that represent a run's random continuations: two arcs of six, from left to right, in a 100 × 100 box.
+ * Their stems begin at the bottom.
+ */
+const BLOSSOMS = [
+  [12, 32],
+  [19, 55],
+  [23, 17],
+  [30, 44],
+  [40, 9],
+  [43, 35],
+  [57, 35],
+  [60, 9],
+  [70, 44],
+  [77, 17],
+  [81, 55],
+  [88, 32],
+] as const;
+
+function Bouquet({ branching }: { branching: BranchPointResults }) {
+  // Group the failing continuations on the right, so that their share is easy to see.
+  const escapes = branching.fails.filter((fails) => !fails).length;
+  return (
+    <svg viewBox="0 0 100 100" preserveAspectRatio="xMidYMax meet" aria-hidden="true">
+      {BLOSSOMS.map(([x, y], i) => (
+        <g key={x} data-fails={i >= escapes || undefined}>
+          <path d={`M50 100C50 72 ${x} ${y + 30} ${x} ${y}`} />
+          <circle cx={x} cy={y} r={5.5} />
+        </g>
+      ))}
+    </svg>
+  );
+}

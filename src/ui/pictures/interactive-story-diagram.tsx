@@ -1,0 +1,109 @@
+import { useMemo } from 'react';
+import type { Frame } from '../../model/frame.ts';
+import type { DetailHiddenInLesson } from '../../scenario/library/staging.ts';
+import { pictureDataAt } from '../subjects/picture.ts';
+import { spansPictureWithoutThroughput } from '../subjects/spans.ts';
+import { CaptureClickTargets } from './capture-click-targets.tsx';
+import { InteractiveDdlBarrierDiagram } from './interactive-ddl-barrier.tsx';
+import { CommitHistoriesDiagram } from './commit-histories-diagram.tsx';
+import { CaptureList, RegionList } from './lists.tsx';
+import { LessonReplicationRoutes, ReplicationRouteComparison } from './replication-route-comparison.tsx';
+import { layoutSink, SinkPicture } from './sink-picture.tsx';
+import { InteractiveSpansPicture } from './interactive-spans-picture.tsx';
+import { SizedContainer, StoryDiagram } from './story-diagram.tsx';
+import { ExpectedVersusFoundView } from '../causes/expected-versus-found-view.tsx';
+import { bankTotalEvidenceAt } from '../causes/evidence-query.ts';
+import type { StageRowProps } from '../stage/stage-button.tsx';
+import { currentBaselineComparison } from '../state/baseline.ts';
+
+/** The picture that a story has chosen for its topic, such as clocks, accounts or spans, with its click and drag targets. */
+export function InteractiveStoryDiagram({
+  subject,
+  changefeed,
+  frame,
+  layout,
+  state,
+  staging: { ribbons, lists, conceals = [] },
+}: StageRowProps) {
+  const records = state.subjectRecords;
+  const picture = useMemo(
+    () => pictureDataAt(subject, frame, records, changefeed),
+    [subject, frame, records, changefeed],
+  );
+  const receipt = useMemo(
+    () =>
+      subject.is === 'accounts' && subject.isDownstream !== true ? bankTotalEvidenceAt(frame, records) : null,
+    [subject, frame, records],
+  );
+  const compared = currentBaselineComparison(state);
+  if (picture.is === 'relay')
+    return ribbons === undefined ? (
+      <ReplicationRouteComparison picture={picture} compared={compared} />
+    ) : (
+      <LessonReplicationRoutes
+        picture={picture}
+        frame={frame}
+        baseline={compared?.baseline?.frame}
+        ribbons={ribbons}
+      />
+    );
+  return (
+    <>
+      {receipt !== null && <ExpectedVersusFoundView receipt={receipt} />}
+      {lists === 'regions' && picture.is !== 'log' && (
+        <RegionList frame={frame} followed={picture.is === 'clocks' ? picture.key : null} />
+      )}
+      {lists === 'captures' && <CaptureList frame={frame} />}
+      {picture.is === 'histories' ? (
+        <SizedContainer>
+          {(sheet) => <CommitHistoriesDiagram picture={picture} sheet={sheet} left={layout.header.x} />}
+        </SizedContainer>
+      ) : (
+        <WithHandles picture={picture} frame={frame} conceals={conceals} />
+      )}
+    </>
+  );
+}
+
+function WithHandles({
+  picture,
+  frame,
+  conceals,
+}: {
+  picture: ReturnType<typeof pictureDataAt>;
+  frame: Frame;
+  conceals: readonly DetailHiddenInLesson[];
+}) {
+  switch (picture.is) {
+    case 'spans':
+      return (
+        <InteractiveSpansPicture
+          picture={conceals.includes('throughput') ? spansPictureWithoutThroughput(picture) : picture}
+          frame={frame}
+        />
+      );
+    case 'gate':
+      return <InteractiveDdlBarrierDiagram picture={picture} frame={frame} />;
+    case 'sink':
+      if (conceals.includes('captures')) return <StoryDiagram picture={{ ...picture, senders: [] }} />;
+      return (
+        <SizedContainer>
+          {(sheet) => {
+            const { sender } = layoutSink(picture, sheet);
+            const mendOf = (index: number) => ({
+              ...sender(index),
+              x: sender(index).x + sender(index).w - 5.6 * sheet.em,
+            });
+            return (
+              <>
+                <SinkPicture picture={picture} sheet={sheet} />
+                <CaptureClickTargets frame={frame} boxOf={sender} mendOf={mendOf} />
+              </>
+            );
+          }}
+        </SizedContainer>
+      );
+    default:
+      return <StoryDiagram picture={picture} />;
+  }
+}

@@ -1,0 +1,120 @@
+import { useMemo } from 'react';
+import { usd } from '../strings/format.ts';
+import { applyClickedAction } from '../state/apply-click.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { say } from '../strings/index.ts';
+import { replicationRoutePictureAt } from '../subjects/replication-route.ts';
+import type { ReplicationRoutePicture as Picture } from '../subjects/replication-route.ts';
+import { useDisplayMode } from '../widgets/use-display-mode.ts';
+import { DragHandle } from './drag-handle.tsx';
+import { layoutReplicationRoutes, ReplicationRouteDiagram } from './replication-route-diagram.tsx';
+import { SizedContainer } from './story-diagram.tsx';
+import type { Frame } from '../../model/frame.ts';
+import type { PaneOptions } from '../../scenario/library/staging.ts';
+import { ReplicationRouteDetails } from './replication-route-details.tsx';
+import type { DesignComparison } from '../subjects/design-comparison.ts';
+
+/**
+ * Shows this run and, except on a phone, the same run with the other replication mode beside it. The leader can be dragged to another
+ * voter, which affects both runs.
+ */
+export function ReplicationRouteComparison({
+  picture: alone,
+  compared,
+}: {
+  picture: Picture;
+  compared: DesignComparison | null;
+}) {
+  const { controller } = usePage();
+  const { isPhone } = useDisplayMode();
+  const isRelayed = useUi((state) => state.scenario?.config.replication.mode !== 'leader');
+  // Draw both runs at the same simulated time, or the traffic saved would depend on how fast this machine computes each.
+  const [picture, other] = useMemo(() => {
+    const baseline = compared?.baseline ?? null;
+    return compared === null || baseline === null
+      ? [alone, null]
+      : [replicationRoutePictureAt(compared.own.frame), replicationRoutePictureAt(baseline.frame)];
+  }, [compared, alone]);
+  const words = say.pictures.relay;
+  const [title, otherTitle] = isRelayed ? [words.relayed, words.direct] : [words.direct, words.relayed];
+  const stores = picture.zones.flatMap((zone) => zone.stores);
+  const leader = stores.find(({ role }) => role === 'leader');
+  const against = other?.usdPerMonth ?? null;
+  const own = (
+    <SizedContainer key="own">
+      {(sheet) => {
+        const boxes = layoutReplicationRoutes(picture, sheet).stores;
+        const box = boxes.get(leader?.id ?? 0);
+        const destinations = stores.flatMap(({ id, role, health }) => {
+          const to = boxes.get(id);
+          if (to === undefined || health !== 'up' || (role !== 'relay' && role !== 'follower')) return [];
+          const take = () =>
+            void applyClickedAction(controller, { do: 'transferLeader', region: picture.region, store: id });
+          return { box: to, name: words.to(id), take };
+        });
+        return (
+          <>
+            <ReplicationRouteDiagram
+              {...{ picture, sheet, against }}
+              title={isPhone && against !== null ? words.against(title, usd(against)) : title}
+            />
+            {box !== undefined && <DragHandle {...{ box, destinations }} name={words.move} />}
+          </>
+        );
+      }}
+    </SizedContainer>
+  );
+  const beside = !isPhone && (
+    <SizedContainer key="other">
+      {(sheet) =>
+        other === null ? (
+          <p className="tool-empty chart-voice absolute inset-0 content-center">{say.waiting.twin}</p>
+        ) : (
+          <ReplicationRouteDiagram
+            picture={other}
+            sheet={sheet}
+            title={otherTitle}
+            against={picture.usdPerMonth}
+          />
+        )
+      }
+    </SizedContainer>
+  );
+  return <div className="subject-pair">{isRelayed ? [beside, own] : [own, beside]}</div>;
+}
+
+/** The replication picture in a lesson, which counts log copies instead of dollars. A narrow page stacks the two runs. */
+export function LessonReplicationRoutes({
+  picture,
+  frame,
+  baseline,
+  ribbons,
+}: {
+  picture: Picture;
+  frame: Frame;
+  baseline: Frame | undefined;
+  ribbons: NonNullable<PaneOptions['ribbons']>;
+}) {
+  const words = say.pictures.relay;
+  if (ribbons === 'zones' || ribbons === 'messages')
+    return (
+      <SizedContainer>
+        {(sheet) => (
+          <ReplicationRouteDetails picture={picture} frame={frame} sheet={sheet} detail={ribbons} />
+        )}
+      </SizedContainer>
+    );
+  const half = (drawn: Picture | undefined, title: string) => (
+    <SizedContainer>
+      {(sheet) =>
+        drawn && <ReplicationRouteDiagram picture={drawn} sheet={sheet} title={title} hasBill={false} />
+      }
+    </SizedContainer>
+  );
+  return (
+    <div className="subject-pair max-[700px]:flex-col">
+      {ribbons !== 'own' && half(baseline && replicationRoutePictureAt(baseline), words.direct)}
+      {ribbons !== 'direct' && half(picture, ribbons === 'own' ? '' : words.relayed)}
+    </div>
+  );
+}

@@ -1,0 +1,216 @@
+import { firstTrueKey } from '../base/first-true.ts';
+import { formatAge, secondsWithTenths } from '../strings/format.ts';
+import { rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import { say } from '../strings/index.ts';
+import type {
+  ReplicaCellState,
+  ClusterPicture,
+  ResolvedTsPicture,
+  MaterializedViewsPicture,
+} from '../subjects/simplified-pictures.ts';
+import { Box, SvgFigure, processTitle, Text } from './drawing.tsx';
+import type { DrawingArea } from '../base/drawing-area.ts';
+import type { ColourRole } from './drawing.tsx';
+
+const CELLS: Readonly<Record<Exclude<ReplicaCellState, 'none'>, ColourRole>> = {
+  leader: 'ink',
+  follower: 'hollow',
+  learner: 'plain',
+  leaderless: 'pale',
+  candidate: 'accent',
+  busy: 'water',
+};
+
+/** A simplified drawing of the cluster, with a row for each store and a column for each Region. */
+export function SimplifiedClusterPicture({
+  picture,
+  sheet,
+}: {
+  picture: ClusterPicture;
+  sheet: DrawingArea;
+}) {
+  const height = Math.min(sheet.h, picture.stores.length * 6 * sheet.em);
+  return (
+    <SvgFigure sheet={sheet} name={say.pictures.cluster}>
+      <Stores picture={picture} box={columnsBox(sheet, (sheet.h - height) / 2, height)} />
+    </SvgFigure>
+  );
+}
+
+/** Returns the box for the Region columns, leaving room for labels on the left. */
+function columnsBox({ w, em, hasLabels }: DrawingArea, y: number, h: number): Rect {
+  const left = hasLabels ? 6.4 * em : 0;
+  return rect(left, y, w - left, h);
+}
+
+function Stores({ picture: { stores }, box }: { picture: ClusterPicture; box: Rect }) {
+  const rowH = box.h / stores.length;
+  return stores.map(({ id, health, isTroubled, cells, locks = [] }, row) => {
+    const band = rect(box.x, box.y + row * rowH, box.w, rowH * 0.88);
+    const step = band.w / cells.length;
+    const gap = Math.min(6, step * 0.1);
+    return (
+      <g key={id}>
+        <Text x={0} y={band.y + band.h / 2} tone={isTroubled ? 'accent' : 'ink'}>
+          {processTitle(`store-${id}`)}
+        </Text>
+        <Box {...band} tone={firstTrueKey({ dead: health !== 'up', pale: isTroubled }, 'band')} />
+        {health !== 'down' &&
+          cells.map(
+            (cell, column) =>
+              cell !== 'none' && (
+                <Box
+                  key={column}
+                  {...rect(box.x + column * step + gap, band.y + band.h * 0.2, step - 2 * gap, band.h * 0.6)}
+                  tone={CELLS[cell]}
+                />
+              ),
+          )}
+        {locks.map((lock, index) => {
+          const together = locks.filter(({ column }) => column === lock.column);
+          const share = (step - 2 * gap) / together.length;
+          const [w, h] = [lock.isMany ? share * 0.85 : Math.min(share * 0.85, band.h * 0.8), band.h * 0.8];
+          const x = box.x + lock.column * step + gap + (together.indexOf(lock) + 0.5) * share - w / 2;
+          return (
+            <rect
+              key={index}
+              className="drawing-lock"
+              data-solid={lock.isSolid || undefined}
+              x={x}
+              y={band.y + band.h * 0.1}
+              width={w}
+              height={h}
+              rx={h / 2}
+            />
+          );
+        })}
+      </g>
+    );
+  });
+}
+
+/**
+ * A simplified resolved-ts view (tide) below the stores, with age increasing downwards. Each column is filled up to its Region's resolved
+ * ts, and is dark below the checkpoint.
+ */
+export function SimplifiedResolvedTsPicture({
+  picture,
+  sheet,
+}: {
+  picture: ResolvedTsPicture;
+  sheet: DrawingArea;
+}) {
+  const { columns, checkpointAgeMs } = picture;
+  const { h, em } = sheet;
+  const words = say.story.stage;
+  const tide = columnsBox(sheet, h * 0.42, h * 0.58);
+  const rangeMs =
+    Math.max(1_200, checkpointAgeMs ?? 0, ...columns.flatMap(({ ageMs }) => ageMs ?? [])) * 1.25;
+  const y = (ageMs: number) => tide.y + (ageMs / rangeMs) * tide.h;
+  const step = tide.w / columns.length;
+  return (
+    <SvgFigure sheet={sheet} name={words.resolvedTs}>
+      <Stores picture={picture} box={columnsBox(sheet, 0, h * 0.4)} />
+      <Text x={0} y={tide.y + em} tone="water">
+        {words.resolvedTs}
+      </Text>
+      {columns.map(({ region, ageMs, locks }, index) => {
+        const x = tide.x + index * step;
+        const surface = ageMs === null ? h : y(ageMs);
+        const isStuck = (ageMs ?? 0) > 1_000;
+        return (
+          <g key={region}>
+            <Box {...rect(x + 1, tide.y, step - 2, tide.h)} tone="band" round={3} />
+            <rect className="drawing-tide" x={x + 1} y={surface} width={step - 2} height={h - surface} />
+            {ageMs !== null && (
+              <path
+                d={`M${x + 2} ${surface - 1.5}h${step - 4}`}
+                data-tone={isStuck ? 'accent' : 'water'}
+                style={{ strokeWidth: 3 }}
+              />
+            )}
+            {isStuck && locks > 0 && (
+              <Box
+                {...rect(x + step / 2 - 0.6 * em, surface - 1.7 * em, 1.2 * em, 1.2 * em)}
+                tone="accent"
+                round={3}
+              />
+            )}
+            {step > 5 * em && ageMs !== null && (
+              <Text
+                x={x + step / 2}
+                y={tide.y + em}
+                align="middle"
+                tone={isStuck ? 'accent' : 'quiet'}
+                isBold={isStuck}
+                isKept={isStuck}
+                size={sheet.hasLabels ? 1 : 1.5}
+              >
+                {formatAge(ageMs)}
+              </Text>
+            )}
+          </g>
+        );
+      })}
+      {checkpointAgeMs !== null && (
+        <>
+          <Box {...rect(tide.x, y(checkpointAgeMs), tide.w, h - y(checkpointAgeMs))} tone="water" round={3} />
+          <Text
+            x={0}
+            y={Math.min(h - 0.6 * em, Math.max(tide.y + 2.2 * em, y(checkpointAgeMs)))}
+            tone="water"
+            isBold
+          >
+            {words.checkpoint}
+          </Text>
+        </>
+      )}
+    </SvgFigure>
+  );
+}
+
+/** A bar for the age of each materialized view, and a group of bars for each streaming cluster. */
+export function SimplifiedViewAgeBars({
+  picture: { clusters },
+  sheet,
+}: {
+  picture: MaterializedViewsPicture;
+  sheet: DrawingArea;
+}) {
+  const { w, h, em, hasLabels } = sheet;
+  const mostUs = Math.max(
+    4_000_000,
+    ...clusters.flatMap(({ views }) => views.map(({ ageUs }) => ageUs ?? 0)),
+  );
+  const columnW = (w + em) / clusters.length;
+  const nameW = hasLabels && clusters.length === 1 ? 7 * em : 0;
+  return (
+    <SvgFigure sheet={sheet} name={say.pictures.views}>
+      {clusters.flatMap(({ id, views }, column) =>
+        views.map(({ name, ageUs, isLate }, row) => {
+          const rowH = h / views.length;
+          const bar = rect(column * columnW + nameW, row * rowH, columnW - em - nameW, rowH * 0.78);
+          return (
+            <g key={`${id}/${name}`}>
+              <Box {...bar} tone={ageUs === null ? 'dead' : 'band'} round={4} />
+              {ageUs !== null && (
+                <Box
+                  {...bar}
+                  w={Math.max(4, (bar.w * ageUs) / mostUs)}
+                  tone={isLate ? 'accent' : 'water'}
+                  round={4}
+                />
+              )}
+              {nameW > 0 && (
+                <Text x={0} y={bar.y + bar.h / 2} tone="ink">
+                  {name} {ageUs !== null && secondsWithTenths(ageUs)}
+                </Text>
+              )}
+            </g>
+          );
+        }),
+      )}
+    </SvgFigure>
+  );
+}

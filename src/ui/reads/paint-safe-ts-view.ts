@@ -1,0 +1,256 @@
+import { TS_ZERO } from '../../model/ts.ts';
+import { clamp } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import {
+  drawDot,
+  withOpacity,
+  horizontalLine,
+  stroke,
+  verticalLine,
+  penTextWidth,
+  drawText,
+} from '../base/pen.ts';
+import type { TextStyle } from '../base/pen.ts';
+import { zoneInSentence } from '../base/zone-name.ts';
+import type { EaseTowardsTarget } from '../chart/easing.ts';
+import { columnGapFor } from '../stage/layout.ts';
+import { paintArrowhead } from '../stage/paint-writes.ts';
+import { xOfWrite } from '../stage/render-state.ts';
+import type { PaintContext } from '../stage/render-state.ts';
+import { secondsWithTenths } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { paintLineToRootCause } from '../tide/paint-cause-line.ts';
+import { timestampAgeUs, CAUSE_LINES_MAX, paintResolvedTsColumn } from '../tide/paint-resolved-ts-view.ts';
+import { requestedStalenessUs, hasReadJustEnded, readClientsAt, readClientOfSafeTsView } from './readers.ts';
+import type { ShownReadClient } from './readers.ts';
+import { lineToCauseOfStuckSafeTs, oldestSafeTsInZone, safeTsColumns } from './safe-ts-columns.ts';
+import type { SafeTsColumn } from './safe-ts-columns.ts';
+import type { Ts } from '../../model/ts.ts';
+import { drawHatching } from '../base/canvas.ts';
+
+/** A column's resolved ts and safe ts as y coordinates; null for a timestamp that the column lacks. */
+interface Levels extends SafeTsColumn {
+  readonly resolvedY: number | null;
+  readonly safeY: number | null;
+}
+
+/**
+ * Paints the resolved-ts view (tide) for reads: the light fill reaches the leaders' resolved ts, and the dark fill the safe ts in one read
+ * client's zone. A stale read within the dark fill can be answered in that zone.
+ */
+export function paintSafeTsView(context: PaintContext, depthUs: number, ease: EaseTowardsTarget): void {
+  const { layout, frame, state, axis, colours, now } = context;
+  const box = layout.tide;
+  const reader = readClientOfSafeTsView(readClientsAt(frame, state.journal, now), state.reader);
+  if (box === null || reader === undefined) return;
+  const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
+  const waters = safeTsColumns(frame, axis.columns, reader.az).map((water): Levels => {
+    const surface = (name: string, ts: Ts) =>
+      ts === TS_ZERO
+        ? null
+        : yOf(ease(`${name} ${water.column.regions[0]}`, timestampAgeUs(ts, context), 70));
+    const safeY = surface('safe', water.replica?.ts ?? TS_ZERO);
+    return { ...water, resolvedY: surface('resolved', water.resolvedTs), safeY };
+  });
+  horizontalLine(context, box.x, box.x + box.w, box.y, { colour: colours.line });
+  for (const water of waters) paintColumn(context, box, water);
+  paintUnvouched(context, waters, yOf);
+  if (reader.gcSafePoint !== TS_ZERO)
+    paintCollected(context, box, yOf(timestampAgeUs(reader.gcSafePoint, context)));
+  const stuck = waters
+    .flatMap((water) => {
+      const hold =
+        water.replica && !water.column.isBin ? lineToCauseOfStuckSafeTs(frame, water.replica) : null;
+      return hold === null || water.safeY === null ? [] : [{ ...water, hold, y: water.safeY }];
+    })
+    .sort((a, b) => (a.replica?.ts ?? 0) - (b.replica?.ts ?? 0));
+  // Draw only one line for each cause.
+  const causes = stuck.filter(
+    ({ hold }, i) => stuck.findIndex((other) => other.hold.names[0] === hold.names[0]) === i,
+  );
+  const tags: Rect[] = [];
+  for (const start of causes.slice(0, CAUSE_LINES_MAX))
+    paintLineToRootCause(context, box, [start], start.hold, tags);
+  const askedUs = requestedStalenessUs(reader);
+  if (askedUs !== null) paintStaleReads(context, box, reader, waters, yOf(askedUs), askedUs);
+  paintNames(context, box, reader, waters, askedUs === null ? null : yOf(askedUs));
+}
+
+function paintColumn(
+  context: PaintContext,
+  box: Rect,
+  { column, resolvedTs, replica, resolvedY, safeY }: Levels,
+): void {
+  const { ctx, colours } = context;
+  const gutter = column.isBin ? 0 : columnGapFor(column.w);
+  const [left, right, bottom] = [column.x + gutter / 2, column.x + column.w - gutter / 2, box.y + box.h];
+  paintResolvedTsColumn(context, box, { column, ts: resolvedTs, ageUs: 0 }, resolvedY ?? bottom, null, false);
+  if (safeY === null) {
+    const words = say.reads.tide;
+    writeIn(context, column, replica === undefined ? words.noReplica : words.none, box.y + box.h / 2, {
+      colour: colours.ink2,
+    });
+    return;
+  }
+  ctx.fillStyle = colours.water;
+  withOpacity(context, 0.36, () => ctx.fillRect(left, safeY, right - left, bottom - safeY));
+  const isStuck = (replica?.cause ?? null) !== null;
+  horizontalLine(context, left, right, safeY, {
+    colour: isStuck ? colours.accent : colours.deep,
+    width: 2.2,
+  });
+}
+
+/** Hatches the area below the GC safe point, at `y`, where old versions may be gone. */
+function paintCollected(context: PaintContext, box: Rect, y: number): void {
+  const { ctx, colours } = context;
+  const floor = { ...box, y, h: box.y + box.h - y };
+  if (floor.h < 1) return;
+  ctx.fillStyle = colours.paper;
+  withOpacity(context, 0.8, () => ctx.fillRect(floor.x, floor.y, floor.w, floor.h));
+  drawHatching(ctx, floor, 0, colours.hatch);
+  horizontalLine(context, box.x, box.x + box.w, y, { colour: colours.ink2, width: 1.3 });
+  const lettering = { colour: colours.ink2, weight: 600, align: 'right', halo: colours.paper } as const;
+  if (floor.h >= 20) drawText(context, say.reads.tide.collected, box.x + box.w - 24, y + 11, lettering);
+}
+
+/** Paints a dot for each acknowledged write in the journal that a stuck safe ts does not cover, unless the dot would touch the safe ts line. */
+function paintUnvouched(context: PaintContext, waters: readonly Levels[], yOf: (us: number) => number): void {
+  const { state, axis, colours, unit } = context;
+  for (const each of state.journal?.writes ?? []) {
+    const x = xOfWrite(each, axis);
+    const water = waters.findLast(({ column }) => column.x <= x);
+    if (each.outcome !== 'acked' || !water?.replica?.cause || each.ts <= water.replica.ts) continue;
+    const { column, safeY } = water;
+    const y = yOf(timestampAgeUs(each.ts, context));
+    if (safeY === null || y > safeY - 3) continue;
+    const inset = Math.min(column.w / 2, 6);
+    const at = { x: clamp(x, column.x + inset, column.x + column.w - inset), y };
+    drawDot(context, at, Math.max(1.8, 2.4 * unit), null, colours.deep);
+  }
+}
+
+/**
+ * Paints a line at the past moment that a client's stale reads ask for, with a dot for each of its newest reads: filled if a replica
+ * answered alone, red if the read failed.
+ */
+function paintStaleReads(
+  context: PaintContext,
+  box: Rect,
+  reader: ShownReadClient,
+  waters: readonly Levels[],
+  y: number,
+  askedUs: number,
+): void {
+  const { colours, axis, unit } = context;
+  const colour = colours[reader.colour];
+  const words = say.reads.tide;
+  horizontalLine(context, box.x, box.x + box.w, y, { colour, width: 2, dashes: [7, 5] });
+  const reads = reader.recent.filter((read) => read.isOfPast && hasReadJustEnded(read, context.now));
+  for (const read of reads) {
+    const at = { x: clamp(xOfWrite(read, axis) + 8, box.x + 6, box.x + box.w - 6), y };
+    if (read.trouble !== null) drawDot(context, at, 4, colours.bad, colours.panel);
+    else if (read.way === 'stale') drawDot(context, at, 4, colour, colours.panel);
+    else drawDot(context, at, 4, colours.panel, colours.accent);
+  }
+  const replica = oldestSafeTsInZone(context.frame, reader);
+  const water = waters.find(({ column }) => column.regions.includes(replica?.region ?? 0));
+  if (replica === undefined || water === undefined || water.safeY === null || reader.state === 'early')
+    return;
+  const { column, safeY } = water;
+  const lettering = { weight: 600, size: 13 };
+  const leftUs = askedUs - timestampAgeUs(replica.ts, context);
+  const wordsY = y - Math.max(12, 16 * unit);
+  if (leftUs <= 0) writeIn(context, column, words.above, wordsY, { ...lettering, colour: colours.accent });
+  else if (replica.cause !== null && !reader.bounded)
+    paintTimeLeft(context, column.x + 14, safeY, y, leftUs, column.w - 30);
+  else if (reads.at(-1)?.way === 'stale' && wordsY - safeY > 9)
+    writeIn(context, column, words.under, wordsY, { ...lettering, colour: colours.deep });
+}
+
+/** Paints how long stale reads will keep working: the time until their read timestamp reaches a safe ts that is stuck. */
+function paintTimeLeft(
+  context: PaintContext,
+  x: number,
+  top: number,
+  bottom: number,
+  leftUs: number,
+  room: number,
+): void {
+  const { ink: colour } = context.colours;
+  const h = bottom - top;
+  if (h >= 20) {
+    verticalLine(context, x, top + 4, bottom - 4, { colour, width: 1.3 });
+    paintArrowhead(context, x, top + 2, 3, colour, -1);
+    paintArrowhead(context, x, bottom - 2, 3, colour);
+  }
+  const y = h >= 20 ? top + h / 2 : top - 12;
+  const large = { colour, size: 17, weight: 700 };
+  const figure = secondsWithTenths(leftUs);
+  const figureW = penTextWidth(context, figure, large);
+  const { left } = say.reads.tide;
+  drawText(context, figure, x + 9, y, large);
+  if (figureW + 6 + penTextWidth(context, left, { colour }) < room)
+    drawText(context, left, x + 15 + figureW, y + 1, { colour });
+}
+
+function writeIn(
+  context: PaintContext,
+  { x, w }: Pick<Rect, 'x' | 'w'>,
+  words: string,
+  y: number,
+  lettering: TextStyle,
+): void {
+  if (penTextWidth(context, words, lettering) < w - 8)
+    drawText(context, words, x + w / 2, y, { ...lettering, align: 'center' });
+}
+
+/** Paints the names of the levels (resolved ts, safe ts, stale reads) in the margin, in order and without overlap. */
+function paintNames(
+  context: PaintContext,
+  box: Rect,
+  reader: ShownReadClient,
+  waters: readonly Levels[],
+  askedY: number | null,
+): void {
+  const { colours, layout, frame, unit } = context;
+  const { isCompact } = layout;
+  const words = say.reads.tide;
+  const [first] = waters;
+  const names = [
+    {
+      name: say.story.stage.resolvedTs,
+      means: words.resolvedMeans,
+      colour: colours.s1,
+      at: first?.resolvedY ?? null,
+    },
+    {
+      name: words.safeTs,
+      means: words.safeMeans(zoneInSentence(frame, reader.az)),
+      colour: colours.deep,
+      at: first?.safeY ?? null,
+    },
+    ...(askedY === null
+      ? []
+      : [{ name: words.staleReads, means: words.staleMeans, colour: colours[reader.colour], at: askedY }]),
+  ].sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
+  const lineH = Math.max(13, 17 * unit);
+  const hasMeanings = !isCompact && box.h > names.length * (2 * lineH + 6);
+  const blockH = hasMeanings ? 2 * lineH + 6 : lineH + 3;
+  const left = isCompact ? 4 : 12 * unit;
+  let above = box.y + 6 - blockH;
+  for (const [i, { name, means, colour, at }] of names.entries()) {
+    const y = clamp(at ?? 0, above + blockH, box.y + box.h - (names.length - i) * blockH + lineH);
+    const lettering = { colour, size: isCompact ? 12 : 15, weight: 600 };
+    above = y;
+    drawText(context, name, left, y, lettering);
+    if (hasMeanings) drawText(context, means, left, y + lineH, { colour: colours.ink2, size: 12.5 });
+    if (at === null || isCompact) continue;
+    const leader = [
+      { x: left + penTextWidth(context, name, lettering) + 10, y },
+      { x: box.x - 22, y },
+      { x: box.x - 4, y: at },
+    ];
+    withOpacity(context, 0.55, () => stroke(context, leader, { colour }));
+  }
+}

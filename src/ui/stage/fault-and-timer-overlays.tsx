@@ -1,0 +1,122 @@
+import { Clock, HardDrive, Hourglass, LogOut, Pause, Snail, Unplug } from 'lucide-react';
+import { Fragment } from 'react';
+import type { ProcessId } from '../../model/ids.ts';
+import { TimerBar } from '../causes/cell-mark.tsx';
+import { LogLegend } from '../causes/log-entries.tsx';
+import { endpointName, statusNotesInFrame } from '../causes/status-notes.ts';
+import { useRealIds } from '../widgets/use-real-ids.ts';
+import { zoneRoundTripTagOf } from './round-trip-tag.ts';
+import { layoutStatusNotes, freeStripBelowZones } from './layout-notes.ts';
+import type { NetworkLinkLine, PlacedStatusNote } from './layout-notes.ts';
+import { captureRowsForStatusNotes } from './status-note-rows.ts';
+import { applyBacklogLabels, RegionRaftLog } from './region-raft-log.tsx';
+import { rectStyle } from './stage-button.tsx';
+import type { StageRowProps } from './stage-button.tsx';
+import { zoneCutFault } from '../base/cut-zones.ts';
+import { usePage } from '../state/context.ts';
+import { editFault } from '../state/edit-fault.ts';
+
+const ICONS = {
+  stall: Pause,
+  slow: Snail,
+  cut: Unplug,
+  disk: HardDrive,
+  clock: Clock,
+  timer: Hourglass,
+  leaves: LogOut,
+};
+const KEY_PX = 270;
+const KEY_WITH_STRIPES_PX = 330;
+/** The size kept free for the button that reconnects a zone. */
+const RECONNECT_PX = { w: 160, h: 22 };
+
+/** The cluster diagram's marks outside the replicas' cells: an open Raft log, faults, and the timers of processes that have no cell. */
+export function FaultAndTimerOverlays(props: StageRowProps) {
+  const { layout, axis, frame, state } = props;
+  const withIds = useRealIds();
+  const { openLog } = state;
+  const column = axis.columnOf(openLog?.region ?? 0);
+  const isOpen = openLog !== null && !props.hidden.has('cluster') && column?.cellW !== undefined;
+  const spare = freeStripBelowZones(layout);
+  const late = frame.peers.filter(({ region, isApplyLate }) => isApplyLate && region === openLog?.region);
+  const backlogs = isOpen ? applyBacklogLabels(late, column, layout) : [];
+  const keyW = late.length > 0 ? KEY_WITH_STRIPES_PX : KEY_PX;
+  const key =
+    isOpen && spare.h >= 14 && spare.w > 2 * KEY_PX ? [{ ...spare, x: layout.header.x + 2, w: keyW }] : [];
+  const nameOf = (end: ProcessId) => withIds(endpointName(end, frame));
+  const buttons = layout.bands.flatMap(({ zone, box }) =>
+    zoneCutFault(frame.faults, zone.id) === undefined
+      ? []
+      : { x: layout.header.x, y: box.y - 2, ...RECONNECT_PX },
+  );
+  const tags = layout.bands.flatMap((band) => zoneRoundTripTagOf(props.scenario, layout, band)?.box ?? []);
+  const taken = [...key, ...buttons, ...tags, ...backlogs.map(({ box }) => box)];
+  const placed = layoutStatusNotes(
+    statusNotesInFrame(frame),
+    layout,
+    axis,
+    nameOf,
+    taken,
+    captureRowsForStatusNotes(props),
+  );
+  return (
+    <>
+      {isOpen && <RegionRaftLog {...props} openLog={openLog} column={column} />}
+      {key.map((box) => (
+        <div key="key" className="flex" style={rectStyle(box)}>
+          <LogLegend hasUnapplied={late.length > 0} />
+        </div>
+      ))}
+      {backlogs.map(({ store, words, box }) => (
+        <small key={store} className="log-backlog" style={rectStyle(box)}>
+          {words}
+        </small>
+      ))}
+      {placed.map((each) => (
+        <Fragment key={`${each.note.id}/${each.words === ''}`}>
+          {each.link !== null && <LinkLine {...each.link} />}
+          <Pill {...each} sentence={withIds(each.note.sentence)} />
+        </Fragment>
+      ))}
+    </>
+  );
+}
+
+function Pill({ note, box, words, sentence }: PlacedStatusNote & { sentence: string }) {
+  const Icon = ICONS[note.icon];
+  const { controller } = usePage();
+  const { fault } = note;
+  const Tag = fault === undefined ? 'span' : 'button';
+  return (
+    <Tag
+      {...(fault !== undefined && {
+        type: 'button',
+        tabIndex: -1,
+        'data-spot': '',
+        'aria-haspopup': 'dialog',
+        onClick: () => editFault(controller, fault),
+      })}
+      className="cause-note"
+      data-mark={note.share === undefined ? 'fault' : 'timer'}
+      title={sentence}
+      style={rectStyle(box)}
+    >
+      <Icon size={words === '' ? 9 : 12} strokeWidth={2.6} />
+      {words !== '' && <span aria-hidden="true">{words}</span>}
+      <span className="sr-only">{sentence}</span>
+      {note.share !== undefined && <TimerBar share={note.share} />}
+    </Tag>
+  );
+}
+
+function LinkLine({ pieces, way }: NetworkLinkLine) {
+  return pieces.map((piece, i) => (
+    <span
+      key={piece.y}
+      className="cause-link"
+      data-up={(i === 0 && way !== 'down') || undefined}
+      data-down={(i === pieces.length - 1 && way !== 'up') || undefined}
+      style={rectStyle(piece)}
+    />
+  ));
+}

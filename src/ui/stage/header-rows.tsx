@@ -1,0 +1,297 @@
+import { decodeRawKey, describeBoundary, encodeRawKey } from '../../model/key.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import { fitTextToWidth, labelFont, textWidth } from '../base/text-width.ts';
+import { CLIENT_REF } from '../narration/client-verb.ts';
+import { shortTs } from '../strings/format.ts';
+import { refTo, regionOfRef } from '../base/refs.ts';
+import { clamp, rect } from '../base/geometry.ts';
+import { regionsFrozenByMerge, regionsById, upstreamRegions } from '../base/lookup.ts';
+import { waitingWritesIn } from '../base/waiting.ts';
+import { zoneName } from '../base/zone-name.ts';
+import { shiftsToAvoidLabelOverlap } from './header-labels.ts';
+import type { KeyAxisColumn } from './key-axis.ts';
+import { pdMemberBoxes } from './layout.ts';
+import type { StageLayout } from './layout.ts';
+import { xOfWrite } from './render-state.ts';
+import { say } from '../strings/index.ts';
+import { rectStyle, StageButton } from './stage-button.tsx';
+import type { StageRowProps } from './stage-button.tsx';
+import { cellExtentOf } from './key-axis.ts';
+import { usePage } from '../state/context.ts';
+import { shortKey } from '../base/short-text.ts';
+
+/** PD's members, the client with its writes, and the names of the Regions. */
+export function StageHeaderRows(props: StageRowProps) {
+  const { header } = props.layout;
+  return (
+    <>
+      {!props.hidden.has('cluster') && <AboveZones {...props} />}
+      {!props.hidden.has('cluster') && (
+        <div className="stage-label" style={rectStyle({ ...header, x: 0, w: header.x })}>
+          <AxisName {...props} />
+        </div>
+      )}
+      {!props.hidden.has('regions') &&
+        headsOf(props).map((head) => <Head key={head.region.id} {...props} head={head} />)}
+    </>
+  );
+}
+
+function AboveZones(props: StageRowProps) {
+  const { layout, frame } = props;
+  const { client, isCompact } = layout;
+  const zone = frame.azs.find(({ id }) => id === frame.processes.find(({ kind }) => kind === 'client')?.az);
+  const words = say.story.stage;
+
+  return (
+    <>
+      <StageButton
+        target={CLIENT_REF}
+        name={words.client}
+        className="stage-label stage-client"
+        hasActions
+        box={{ ...client, x: 0, w: client.x - 4 }}
+      >
+        <b>{words.client}</b>
+        {zone !== undefined && !isCompact && (
+          <small className="truncate">{words.inZone(say.story.inSentence(zoneName(zone)))}</small>
+        )}
+      </StageButton>
+      {layout.txnStrip === null && (props.txns?.drawn.length ?? 0) === 0 && <Pills {...props} />}
+      <PdRow {...props} />
+    </>
+  );
+}
+
+/** The label of the key axis; or, once a Region is selected, the button that opens and closes that Region's log. */
+function AxisName({ layout, frame, axis, state }: StageRowProps) {
+  const pinnedLog = frame.regions.some(({ id }) => id === state.pinnedLog) ? state.pinnedLog : null;
+  const { store } = usePage();
+  const words = say.story.stage;
+  const region = pinnedLog ?? regionOfRef(state.selection);
+  const column = axis.columnOf(region ?? 0);
+  if (pinnedLog !== null || (column !== undefined && column.cellW === undefined))
+    return (
+      <button
+        type="button"
+        className="stage-log-button"
+        onClick={() => store.setState({ pinnedLog: pinnedLog === null ? region : null })}
+      >
+        {pinnedLog === null ? say.causes.log.open : say.causes.log.close}
+      </button>
+    );
+  if (layout.isCompact) return <b>{words.regions}</b>;
+  return <small className="truncate">{words.keys(upstreamRegions(frame.regions).length)}</small>;
+}
+
+/** Returns the headers of the Regions that have their own column. If their numbers would overlap, only the most important are shown. */
+function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, scenario, state }: StageRowProps) {
+  const typed = state.commands.flatMap((command) =>
+    command.do === 'splitRegion' ? (command.key ?? []) : [],
+  );
+  const typedKeyOf = (column: KeyAxisColumn | undefined) =>
+    typed.find((key) => encodeRawKey(key) === column?.startKey);
+  const heads = axis.columns.flatMap((column, index) => {
+    const region = regionsById(frame.regions).get(column.regions[0] ?? 0);
+    if (column.isBin || region === undefined) return [];
+    const id = scenario.cluster.regions?.[region.id - 1]?.realId ?? region.id;
+    const isNew = isMarked && narrative.highlights.cut?.region === region.id;
+    const isNamed = lit.has(refTo.region(region.id)) || isNew;
+    const isChosen = region.id === chosen?.id;
+    const w = textWidth(String(id), labelFont(15, layout.unit, 600, 12)) + 3;
+    const isRegular = column.w >= w && (axis.columns.length <= 16 || index % 5 === 0 || region.leader === 0);
+    const rank = [isNamed, isChosen, isRegular].indexOf(true);
+    const [typedKey, nextKey] = [column, axis.columns[index + 1]].map(typedKeyOf);
+    // The Region's number is centred between its two boundary keys, so reserve the width of the longer key on both sides.
+    const keysW = Math.max(...[typedKey, nextKey].map((key) => textWidth(key ?? '', keyFont(layout.unit))));
+    const x = column.x + column.w / 2;
+    return { column, index, region, id, isNew, isNamed, isChosen, rank, x, w, typedKey, keysW };
+  });
+  const wanted = heads.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank);
+  const shifts = shiftsToAvoidLabelOverlap(wanted);
+  return heads.map((head) => ({ ...head, shift: shifts[wanted.indexOf(head)] ?? null }));
+}
+
+type RegionHead = ReturnType<typeof headsOf>[number];
+
+function keyFont(unit: number) {
+  return { ...labelFont(13.5, unit), mono: true };
+}
+
+function Head({ head, layout, axis, previewed, txns, hidden }: StageRowProps & { head: RegionHead }) {
+  const { column, index, region, id, isChosen, shift } = head;
+  const { header, unit } = layout;
+  const ref = refTo.region(region.id);
+  const words = say.story.stage;
+  const label = () => {
+    if (head.isNew && column.w - head.keysW > 3.2 * head.w) return words.newRegion(region.id);
+    if (cellExtentOf(column).w - head.keysW > Math.max(65, 83 * unit) + head.w) return `Region ${id}`;
+    return shift === 0 ? id : shift !== null && <span style={{ translate: shift }}>{id}</span>;
+  };
+  return (
+    <>
+      <StageButton
+        target={ref}
+        name={words.regionName(
+          id,
+          describeBoundary(region.startKey, 'start'),
+          describeBoundary(region.endKey, 'end'),
+        )}
+        className="stage-head"
+        hasActions
+        box={{ ...header, ...cellExtentOf(column) }}
+        state={isChosen ? 'chosen' : undefined}
+        isLit={head.isNamed || region.leader === 0}
+        isPreviewed={previewed?.about.includes(ref) === true}
+        isTabStop={isChosen}
+      >
+        {txns === undefined || txns.drawn.length === 0 ? (
+          label()
+        ) : (
+          <span className="stage-over-threads">{label()}</span>
+        )}
+      </StageButton>
+      {!hidden.has('cluster') && (
+        <Boundary before={axis.columns[index - 1]} head={head} layout={layout} hasTxns={txns !== undefined} />
+      )}
+    </>
+  );
+}
+
+/**
+ * The label of the boundary key between two columns. A key that a command named is shortened to fit; any other is shown only if it is short
+ * and has room.
+ */
+function Boundary({
+  before,
+  head,
+  layout,
+  hasTxns,
+}: {
+  hasTxns: boolean;
+  before: KeyAxisColumn | undefined;
+  head: RegionHead;
+  layout: StageLayout;
+}) {
+  if (before === undefined) return null;
+  const { column: after, typedKey } = head;
+  const { header, unit, isCompact } = layout;
+  const columnW = Math.min(before.w, after.w);
+  const start = decodeRawKey(after.startKey);
+  if (typedKey === undefined && (isCompact || columnW <= 48 || start.length > 2)) return null;
+  const key = typedKey === undefined ? start : fitTextToWidth(typedKey, keyFont(unit), columnW - head.w);
+  // Hide a truncated boundary key while transactions are drawn: it fills the space between two Region numbers, where their lines and the
+  // numbers' backgrounds would cover it.
+  if (key === '' || (hasTxns && key !== (typedKey ?? start))) return null;
+  const w = Math.max(20, textWidth(key, keyFont(unit)));
+  return (
+    <span
+      aria-hidden="true"
+      className="stage-boundary num"
+      style={rectStyle(rect(after.x - w / 2, header.y, w, header.h))}
+    >
+      {key}
+    </span>
+  );
+}
+
+/**
+ * The pills above the Regions, which count the waiting writes. If there is room, a pill also shows the followed write with its timestamp,
+ * or that a Region is frozen.
+ */
+function Pills({ state, frame, layout, axis, narrative }: StageRowProps) {
+  const { journal, cursor } = state;
+  const { client, isCompact, unit } = layout;
+  const widthOf = (label: string) => textWidth(label, labelFont(13, unit, 600)) + 24;
+  const boxAt = (x: number, w: number) =>
+    rect(clamp(x - w / 2, client.x, client.x + client.w - w), client.y + 1, w, client.h - 5);
+  const words = say.story.stage;
+  const waitWords = (count: number) => words.wait(count, isCompact, journal?.isSample ?? false);
+  const waitingW = widthOf(waitWords(10));
+  const groups: { x: number; count: number }[] = [];
+  const waiting = waitingWritesIn(journal);
+  const middles = waiting.map((write) => {
+    const x = xOfWrite(write, axis);
+    const column = axis.columns.findLast((each) => each.x <= x);
+    return clamp(
+      column === undefined ? x : column.x + column.w / 2,
+      client.x + waitingW / 2,
+      client.x + client.w - waitingW / 2,
+    );
+  });
+  for (const x of middles.sort((a, b) => a - b)) {
+    const last = groups.at(-1);
+    if (last !== undefined && x - last.x < waitingW) last.count++;
+    else groups.push({ x, count: 1 });
+  }
+  const { followed } = narrative;
+  const named =
+    followed !== null && followed.write.at <= cursor
+      ? { ...followed.write, ts: followed.stampedAt <= cursor ? followed.ts : TS_ZERO }
+      : undefined;
+  const text =
+    named === undefined
+      ? ''
+      : words.write(
+          named.op,
+          isCompact ? '' : shortKey(named.key),
+          named.ts === TS_ZERO ? '' : shortTs(named.ts),
+        );
+  const box = named === undefined ? null : boxAt(xOfWrite(named, axis), widthOf(text));
+  const closed = regionsFrozenByMerge(frame)
+    .flatMap((region) => axis.columnOf(region) ?? [])
+    .filter(({ w }) => groups.length === 0 && box === null && w >= widthOf(words.takesNoWrites));
+  return (
+    <>
+      {closed.map(({ x, w }) => (
+        <span key={x} className="stage-pill" data-lit="" style={rectStyle(boxAt(x + w / 2, w - 6))}>
+          {words.takesNoWrites}
+        </span>
+      ))}
+      {groups.map(({ x, count }) => (
+        <span key={x} className="stage-pill" data-lit="" style={rectStyle(boxAt(x, waitingW))}>
+          {waitWords(count)}
+        </span>
+      ))}
+      {box !== null &&
+        groups.every(({ x }) => Math.abs(x - box.x - box.w / 2) > (waitingW + box.w) / 2 + 6) && (
+          <span className="stage-pill" data-write="" data-lit="" style={rectStyle(box)}>
+            {text}
+          </span>
+        )}
+    </>
+  );
+}
+
+function PdRow({ layout, frame, lit }: StageRowProps) {
+  const { pd, isCompact } = layout;
+  if (pd === null) return null;
+  const words = say.story.stage;
+  return (
+    <>
+      <div className="stage-label" style={rectStyle({ ...pd, x: 0, w: pd.x })}>
+        <b>PD</b>
+        {!isCompact && <small className="truncate">{words.pdDoes}</small>}
+      </div>
+      {pdMemberBoxes(layout, frame).map(({ id, health, box }) => {
+        const leads = frame.pd.some(({ process, leader }) => process === id && leader);
+        const working = leads ? { state: 'leads', role: words.leader } : { state: 'follows', role: '' };
+        const { state, role } = health === 'up' ? working : { state: 'down', role: words.health[health] };
+        return (
+          <StageButton
+            key={id}
+            target={refTo.process(id)}
+            name={role === '' ? id : `${id}, ${role}`}
+            className="stage-cell stage-pd"
+            hasActions
+            state={state}
+            isLit={lit.has(refTo.process(id))}
+            box={rect(box.x + 2, box.y + 2, box.w - 6, box.h - 4)}
+          >
+            {id} {role}
+          </StageButton>
+        );
+      })}
+    </>
+  );
+}

@@ -1,0 +1,80 @@
+import type { SubscriptionGap } from '../../model/frame.ts';
+import type { Rect } from '../base/geometry.ts';
+import { labelFont, textWidth } from '../base/text-width.ts';
+import { say } from '../strings/index.ts';
+import type { StageRenderState } from './render-state.ts';
+import { rectStyle } from './stage-button.tsx';
+
+/**
+ * The least width of a segment of a span's bar, in pixels. When many Regions share a column, a gap in the subscription thus also covers its
+ * neighbours, as one stuck Region does in the resolved-ts view.
+ */
+const LEAST_PX = 5;
+
+/** A horizontal segment of a span's bar. If `gap` is null, the segment's keys are subscribed. */
+interface Piece {
+  readonly from: number;
+  to: number;
+  readonly gap: SubscriptionGap | null;
+}
+
+/** Cuts a TiCDC span's bar, between `left` and `right`, into subscribed and unsubscribed segments. */
+export function spanSegmentsOf(
+  gaps: readonly SubscriptionGap[],
+  [left, right]: readonly [number, number],
+  axis: StageRenderState['axis'],
+): Piece[] {
+  const pieces: Piece[] = [];
+  for (const gap of gaps) {
+    const last = pieces.at(-1);
+    const reached = last?.to ?? left;
+    const from = Math.max(reached, Math.min(axis.xOf(gap.startKey), right - LEAST_PX));
+    const end = gap.endKey === '' ? right : Math.min(right, axis.xOf(gap.endKey));
+    const isApart = from - reached >= LEAST_PX;
+    if (last !== undefined && !isApart && (isAlike(gap, last.gap) || end - reached < LEAST_PX)) {
+      last.to = Math.max(reached, end);
+      continue;
+    }
+    if (isApart) pieces.push({ from: reached, to: from, gap: null });
+    pieces.push({ from, to: Math.max(end, from + LEAST_PX), gap });
+  }
+  const from = pieces.at(-1)?.to ?? left;
+  return from < right ? [...pieces, { from, to: right, gap: null }] : pieces;
+}
+
+function isAlike({ state, error }: SubscriptionGap, other: SubscriptionGap | null): boolean {
+  return state === other?.state && (state === 'scanning' || error === other.error);
+}
+
+/** Returns the alternative labels for a segment of a span, from the longest to the shortest. */
+export function subscriptionGapLabels(gap: SubscriptionGap | null): readonly string[] {
+  const words = say.causes.subscription;
+  if (gap === null) return [words.live];
+  if (gap.state === 'scanning') return words.scanning;
+  const why = gap.error ?? words.disconnected;
+  return [`✕ ${why} · ${words.again}`, `✕ ${why}`, why, `✕ ${words.ended}`, '✕'];
+}
+
+interface GapsProps extends Pick<StageRenderState, 'axis' | 'layout'> {
+  readonly gaps: readonly SubscriptionGap[];
+  /** The rectangle of the whole span. */
+  readonly box: Rect;
+  readonly hasWords: boolean;
+}
+
+/** An overlay on a span's bar that marks the keys without a subscription. Clicks pass through to the span. */
+export function SubscriptionGapOverlay({ gaps, box, hasWords, axis, layout }: GapsProps) {
+  const font = labelFont(12.5, layout.unit, 600);
+  return spanSegmentsOf(gaps, [box.x, box.x + box.w], axis).map(({ from, to, gap }) => (
+    <span
+      key={from}
+      aria-hidden="true"
+      className="stage-piece"
+      data-subscription={gap?.state}
+      data-parts={`subscription:${gap?.state ?? 'live'}`}
+      style={rectStyle({ ...box, x: from, w: to - from })}
+    >
+      {hasWords && subscriptionGapLabels(gap).find((each) => textWidth(each, font) + 6 < to - from)}
+    </span>
+  ));
+}

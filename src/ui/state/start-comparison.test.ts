@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+import type { SpareEngine } from '../../worker/protocol.ts';
+import { say } from '../strings/index.ts';
+import type { Page } from './page.ts';
+import { loadedTestPage } from './testing.ts';
+import { startComparison } from './start-comparison.ts';
+
+/** Returns a test page whose spare engines never finish loading, so that a comparison stays at its start. */
+async function pageWithRun() {
+  const { controller, store, scenario } = await loadedTestPage();
+  const owners: AbortSignal[] = [];
+  const startSpareEngine: Page['startSpareEngine'] = (owner) => {
+    owners.push(owner);
+    const engine: Pick<SpareEngine, 'load'> = { load: () => new Promise(() => {}) };
+    return engine as SpareEngine;
+  };
+  const page = { controller, startSpareEngine } as Page;
+  const compare = (until: string, set: string[] = []) => {
+    startComparison(page, scenario, { set, on: [], off: [], do: [] }, until);
+    return store.getState().variant;
+  };
+  return { compare, store, ended: () => owners.map(({ aborted }) => aborted) };
+}
+
+test.each(['soon', '0s', '9999s'])('a comparison until %s is refused', async (until) => {
+  const { compare, ended } = await pageWithRun();
+  expect(compare(until)).toMatchObject({ stage: 'failed', error: say.errors.unknownTime(until) });
+  expect(ended()).toEqual([]);
+});
+
+test('a change that is not valid is refused by its name', async () => {
+  const { compare } = await pageWithRun();
+  expect(compare('1s', ['colour=red'])).toMatchObject({
+    stage: 'failed',
+    error: expect.stringContaining('colour'),
+  });
+});
+
+test('a second comparison ends the engines of the first, which then cannot stop it', async () => {
+  const { compare, store, ended } = await pageWithRun();
+  const first = compare('1s');
+  compare('2s');
+  first?.stop();
+  expect(ended()).toEqual([true, true, false, false]);
+  expect(store.getState().variant).toMatchObject({ stage: 'running', until: '2s' });
+});
+
+test('a comparison ends when the commands change, and not when they are only copied', async () => {
+  const { compare, store } = await pageWithRun();
+  compare('1s');
+  store.setState({ commands: [] });
+  expect(store.getState().variant).not.toBeNull();
+  store.setState({ commands: [{ at: 1, do: 'kill', process: 'store-1' }] });
+  expect(store.getState().variant).toBeNull();
+});

@@ -1,0 +1,54 @@
+import { isDeepEqual } from '../../base/deep-equal.ts';
+import { parseDuration } from '../../model/time.ts';
+import { interactiveEndTime } from '../../scenario/document/continuation.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { applyVariantChanges } from '../../scenario/document/variant.ts';
+import type { VariantChanges } from '../../scenario/document/variant.ts';
+import { say, tell } from '../strings/index.ts';
+import { compareRuns } from './comparison.ts';
+import type { Page } from './page.ts';
+import type { VariantProgress } from './run-state.ts';
+
+/**
+ * Compares the open run with a variant of it, in place of any earlier comparison. The comparison belongs to the run and not to its tool,
+ * so it lasts until it is stopped, the commands change, or another run opens.
+ */
+export function startComparison(
+  page: Page,
+  scenario: ScenarioDoc,
+  changes: VariantChanges,
+  until: string,
+): void {
+  const { store } = page.controller.run;
+  store.getState().variant?.stop();
+  const work = new AbortController();
+  const stop = () => {
+    if (work.signal.aborted) return;
+    work.abort();
+    store.setState({ variant: null });
+  };
+  const show = (progress: VariantProgress) => {
+    if (!work.signal.aborted) store.setState({ variant: { ...progress, until, stop } });
+  };
+  store.signal.addEventListener('abort', stop);
+  store.subscribe(({ commands }, before) => {
+    if (commands !== before.commands && !isDeepEqual(commands, scenario.commands)) stop();
+  });
+
+  const to = parseDuration(until);
+  const variant = applyVariantChanges(scenario, changes);
+  if (!variant.ok) return show({ stage: 'failed', error: tell(variant.error) });
+  if (to === null || to < 1 || to > interactiveEndTime(scenario))
+    return show({ stage: 'failed', error: say.errors.unknownTime(until) });
+  show({ stage: 'running', done: 0 });
+  void compareRuns(
+    () => page.startSpareEngine(work.signal),
+    { a: scenario, b: variant.value },
+    to,
+    (done) => show({ stage: 'running', done }),
+  ).then((sides) =>
+    show(
+      sides.ok ? { stage: 'done', sides: sides.value, to } : { stage: 'failed', error: tell(sides.error) },
+    ),
+  );
+}

@@ -1,0 +1,198 @@
+import type { Frame } from '../../model/frame.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { isImportedScenario } from '../../scenario/document/imported.ts';
+import { publishedDesignOf } from '../../scenario/library/design-of.ts';
+import type { PublishedDesignId } from '../../scenario/library/designs.ts';
+import { displayOptionsOf } from '../../scenario/library/staging.ts';
+import type {
+  StoryPaneId,
+  PaneOptions,
+  StageView,
+  StoryDisplayOptions,
+} from '../../scenario/library/staging.ts';
+import { hasReadWorkloads } from '../../scenario/workloads/traits.ts';
+import { shownChangefeedId } from '../base/lookup.ts';
+import { isUpstreamLost } from '../base/playable.ts';
+import { pictureHasTrait, hasOwnPicture, diagramSubjectFor } from '../subjects/for-story.ts';
+import type { StoryDiagramSubject } from '../subjects/subject.ts';
+import { paneHighlightedByLesson } from './highlighted-pane.ts';
+import type { UiState } from './store.ts';
+import { stagePartOfEmbed } from './tools.ts';
+import { txnStripContentOf, type TxnStripContent } from './txn-strip.ts';
+import { lessonStopForDrawing } from './lesson.ts';
+
+/** What the story view shows now: its panes, its picture and its changefeed. */
+export interface StoryViewContents {
+  readonly staging: StoryDisplayOptions;
+  readonly subject: StoryDiagramSubject;
+  readonly changefeed: ChangefeedId | null;
+  /** True if the run has a changefeed at any time, so that the cluster diagram's layout does not change when one is created. */
+  readonly hasChangefeed: boolean;
+  /**
+   * The story's dedicated view, to which the user can switch from the plain cluster diagram or the sorter view. `board` replaces the whole
+   * cluster diagram; the others replace only its resolved-ts view.
+   */
+  readonly own: 'board' | 'picture' | 'reads' | null;
+  readonly shown: 'board' | 'picture' | 'reads' | 'sorter' | 'plain';
+  readonly hasSwitch: boolean;
+  readonly hidden: ReadonlySet<StoryPaneId>;
+  /** The system design (such as TiCDC or follower replication) whose chart and table are drawn. */
+  readonly design: PublishedDesignId | null;
+  readonly txnStrip: TxnStripContent | null;
+  readonly hasLocks: boolean;
+  /** True if account balances get a row of their own, instead of replacing the resolved-ts view (tide). */
+  readonly hasLedger: boolean;
+  /** True after a disaster, when the upstream servers are collapsed to make room for the picture of both clusters' commit histories. */
+  readonly foldsUpstream: boolean;
+}
+
+/** Returns the story's display settings (its staging), overridden by the panes that the open lesson chooses. */
+export function effectiveDisplayOptions(
+  state: Pick<UiState, 'lesson'>,
+  scenario: ScenarioDoc,
+): StoryDisplayOptions {
+  return { ...displayOptionsOf(scenario), ...panesOf(state) };
+}
+
+/** Returns the view that a run opens with: the one that the lesson in `state` chooses, else the story's. */
+export function initialStageView(scenario: ScenarioDoc | null, state?: Pick<UiState, 'lesson'>): StageView {
+  return (state && panesOf(state))?.view ?? (scenario && displayOptionsOf(scenario).view) ?? 'own';
+}
+
+function panesOf({ lesson }: Pick<UiState, 'lesson'>): PaneOptions | undefined {
+  if (lesson?.isOpen !== true) return lesson?.panes.view && { view: lesson.panes.view };
+  const panes = { ...lesson.panes, ...lessonStopForDrawing(lesson)?.panes };
+  return { ...panes, hides: ['switch', ...(panes.hides ?? [])] };
+}
+
+/** Decides what the story view shows. Before there is a frame, the scenario alone decides. `isPhone` affects only `hidden`. */
+export function chooseStoryViewContents(
+  scenario: ScenarioDoc,
+  frame: Frame | null,
+  state: UiState,
+  isPhone = false,
+): StoryViewContents {
+  const staging = effectiveDisplayOptions(state, scenario);
+  const subject = diagramSubjectFor(scenario, staging);
+  const hasChangefeed =
+    scenario.cluster.changefeeds.length > 0 ||
+    (frame === null ? scenario : state).commands.some((command) => command.do === 'createChangefeed');
+  const isSorter = state.stageView === 'sorter' && hasChangefeed;
+  const isWhole = stagePartOfEmbed(state.embed) === null;
+  const txns = txnsOf(scenario, staging, state, isWhole && !isSorter);
+  const own = isWhole
+    ? ownOf(scenario, subject, txns.hasLedger || !drawsChosen(subject, frame, state))
+    : null;
+  const usual =
+    (state.stageView === 'own' && paneHighlightedByLesson(state) !== 'tide' ? own : null) ?? 'plain';
+  const shown = isSorter ? 'sorter' : usual;
+  const hidden = new Set([
+    ...hiddenByStaging(staging, state, shown),
+    ...hiddenByEmbed(state, shown, subject),
+    ...(isPhone ? hiddenOnPhone(state) : []),
+  ]);
+  const knowsSorter = isWhole && hasChangefeed && !txns.hasLedger && hasSeenSorter(staging, state);
+  return {
+    staging,
+    subject,
+    changefeed: frame && shownChangefeedId(frame, scenario, state.changefeed),
+    hasChangefeed,
+    own,
+    shown,
+    hasSwitch: !hidden.has('switch') && [own !== null, isSorter, knowsSorter].includes(true),
+    hidden,
+    design: chartedDesign(state, frame),
+    ...txns,
+    foldsUpstream: shown === 'picture' && showsDisaster(subject, frame),
+  };
+}
+
+function ownOf(
+  scenario: ScenarioDoc,
+  subject: StoryDiagramSubject,
+  needsTide: boolean,
+): StoryViewContents['own'] {
+  if (isImportedScenario(scenario) || scenario.cluster.streaming !== undefined) return 'board';
+  if (hasReadWorkloads(scenario)) return 'reads';
+  return hasOwnPicture(subject) && !needsTide ? 'picture' : null;
+}
+
+/**
+ * True if the story's picture can show the chosen changefeed. A picture of the downstream cluster cannot show a changefeed that writes to
+ * another target, nor the reverse.
+ */
+function drawsChosen(subject: StoryDiagramSubject, frame: Frame | null, { changefeed }: UiState): boolean {
+  if (frame === null || !frame.changefeeds.some(({ id }) => id === changefeed)) return true;
+  const hasTarget = frame.targets.some((target) => target.changefeed === changefeed);
+  return !pictureHasTrait(subject, hasTarget ? 'downstream' : 'targets');
+}
+
+function hasSeenSorter({ view }: StoryDisplayOptions, { sorter }: UiState): boolean {
+  return view === 'sorter' || sorter !== null;
+}
+
+function showsDisaster({ is }: StoryDiagramSubject, frame: Frame | null): boolean {
+  return is === 'histories' && frame !== null && isUpstreamLost(frame);
+}
+
+/** Returns the design whose action buttons, chart and table the page shows. */
+export function designOfShownScenario({ scenario, opening }: UiState): PublishedDesignId | null {
+  return publishedDesignOf(opening?.scenario ?? scenario);
+}
+
+/**
+ * Returns the system design whose chart and table are drawn. Null for TiCDC with several changefeeds, so that the default chart shows the
+ * selected changefeed instead of the worst lag of all.
+ */
+function chartedDesign(state: UiState, frame: Frame | null): PublishedDesignId | null {
+  const design = designOfShownScenario(state);
+  return design === 'ticdc' && (frame?.changefeeds.length ?? 0) > 1 ? null : design;
+}
+
+/**
+ * Returns the panes that the story or lesson hides, except the pane that the lesson currently points at. If a story's own picture is shown,
+ * only the chart can reappear this way, since the picture draws the servers and Regions itself.
+ */
+function hiddenByStaging(
+  { hides = [] }: StoryDisplayOptions,
+  state: UiState,
+  shown: StoryViewContents['shown'],
+): readonly StoryPaneId[] {
+  const pointed = paneHighlightedByLesson(state);
+  return pointed === 'chart' || shown === 'plain' ? hides.filter((pane) => pane !== pointed) : hides;
+}
+
+function hiddenByEmbed(
+  { embed }: UiState,
+  shown: StoryViewContents['shown'],
+  { is }: StoryDiagramSubject,
+): readonly StoryPaneId[] {
+  if (embed === null || embed === 'story') return [];
+  if (embed !== 'picture') return ['verbs'];
+  const around: StoryPaneId[] = ['verbs', 'chart', 'switch'];
+  if (shown === 'picture') return [...around, 'cluster', 'sink', 'regions'];
+  // If the story has no picture of its own, its topic is drawn in the cluster diagram's rows, so those rows stay visible.
+  return shown === 'sorter' || (shown === 'plain' && is === 'tide') ? [...around, 'cluster', 'sink'] : around;
+}
+
+/**
+ * Returns the panes that a phone hides. An open tool or a trade-off plot replaces the chart. While a lesson points at the chart, the
+ * servers are hidden to make room.
+ */
+function hiddenOnPhone(state: UiState): readonly StoryPaneId[] {
+  if (state.tool !== null) return ['chart', 'verbs'];
+  if (state.tradeOff !== null) return ['chart'];
+  return paneHighlightedByLesson(state) === 'chart' ? ['cluster', 'regions', 'sink'] : [];
+}
+
+function txnsOf(scenario: ScenarioDoc, staging: StoryDisplayOptions, state: UiState, hasRoom: boolean) {
+  const txnStrip = hasRoom && state.opening === null ? txnStripContentOf(state) : null;
+  const hasLocks = txnStrip !== null || staging.showsLocks === true;
+  const hasTide = scenario.cluster.changefeeds.length > 0 && !hasReadWorkloads(scenario);
+  return {
+    txnStrip,
+    hasLocks,
+    hasLedger: hasRoom && hasLocks && hasTide && diagramSubjectFor(scenario).is === 'accounts',
+  };
+}

@@ -1,0 +1,131 @@
+import { haveSameRoot } from '../../model/cause.ts';
+import type { Disruption } from '../../model/disruption.ts';
+import type { LagSampleRef } from '../../model/waterfall.ts';
+import { clamp, inflateRect, overlaps, rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import { truncateToWidth, penTextWidth } from '../base/pen.ts';
+import type { Plot, TimeAxis } from '../chart/chart.ts';
+import { yOfValue } from '../chart/plot.ts';
+import { roundedPanelShape, text } from '../chart/shapes.ts';
+import type { Shape } from '../chart/shapes.ts';
+import { xOfTime } from '../chart/time-scale.ts';
+import type { PaintContext } from '../stage/render-state.ts';
+import { say } from '../strings/index.ts';
+import { disruptionsOnPlot, disruptionCauseLabels } from './disruption-labels.ts';
+import type { DisruptionCauseLabel, PlotMetric } from './disruption-labels.ts';
+
+const ROW_PX = 15;
+const PADDING_PX = 3;
+const PEAK_REACH_PX = 12;
+
+/** A clickable area of the chart that opens the waterfall of a lag spike. */
+export interface LagSpikeHitArea {
+  readonly box: Rect;
+  readonly lag: LagSampleRef;
+}
+
+interface Placed extends Pick<DisruptionCauseLabel, 'cost' | 'words'> {
+  readonly box: Rect;
+}
+
+/** Labels outages and lag spikes with their causes, as far as the labels fit without overlapping the boxes in `taken`. */
+export function placeDisruptionLabels(
+  context: PaintContext,
+  axis: TimeAxis,
+  plots: readonly Plot[],
+  taken: readonly Rect[],
+) {
+  const { colours, state, frame, now } = context;
+  const lettering = { colour: colours.accent, size: 12.5, weight: 600 };
+  const [placed, dots, spots]: [Placed[], Shape[], LagSpikeHitArea[]] = [[], [], []];
+  for (const [place, plot] of plots.entries()) {
+    const quantity = quantityOf(context, plot);
+    const costs = (quantity === null ? [] : disruptionsOnPlot(quantity, place, state, frame, now)).filter(
+      ({ from, to }) => to > axis.window.from && from < axis.window.to,
+    );
+    const labels = disruptionCauseLabels(costs, frame);
+    const fit = (label: DisruptionCauseLabel, beside: readonly Placed[]): Placed[] => {
+      const { cost, from } = label;
+      const words = truncateToWidth(context, wordsOf(label, context), plot.box.w - 4 * PADDING_PX, lettering);
+      const w = penTextWidth(context, words, lettering) + 2 * PADDING_PX;
+      const box = placeOf(
+        roomOf(cost, costs, plot.box, axis),
+        w,
+        [xOfTime(axis, from) + 2, xOfTime(axis, Math.min(cost.to, now)) - w],
+        [...taken, ...[...placed, ...beside].map((each) => each.box)],
+      );
+      return box === undefined ? [] : [{ cost, words, box }];
+    };
+    for (const cause of new Set(labels.map((label) => label.cause))) {
+      const roots = labels.filter((label) => label.cause === cause);
+      const fitting = roots.reduce<Placed[]>((some, label) => [...some, ...fit(label, some)], []);
+      // Show all labels of one cause or none. If several failures together cost a majority, no single one may be blamed alone.
+      if (fitting.length === roots.length) placed.push(...fitting);
+    }
+    // No peak dots on the data-at-risk plot: that is another metric, and the lag's peak is not on its curve.
+    if (quantity === 'rpo') continue;
+    for (const { id, peak } of new Set(labels.map(({ cost }) => cost))) {
+      if (peak === null || peak.at < axis.window.from || peak.at > axis.window.to) continue;
+      const [x, y] = [
+        xOfTime(axis, peak.at),
+        clamp(yOfValue(plot, peak.us), plot.box.y, plot.box.y + plot.box.h),
+      ];
+      spots.push({ box: inflateRect(rect(x, y, 0, 0), PEAK_REACH_PX), lag: { id, at: peak.at } });
+      if (peak.at < (state.journal?.to ?? 0))
+        dots.push({ is: 'circles', points: [{ x, y }], radius: 3.5, colour: colours.accent });
+    }
+  }
+  // Put a solid panel behind each label: a halo would let the commands' lines show between the words.
+  const shapes = placed.flatMap(({ words, box }) => [
+    roundedPanelShape(box, 4, colours.panel),
+    text(words, box.x + PADDING_PX, box.y + box.h / 2, lettering),
+  ]);
+  const links = placed.flatMap(({ cost: { id, peak }, box }) =>
+    peak === null ? [] : { box, lag: { id, at: peak.at } },
+  );
+  return { shapes: [...shapes, ...dots], boxes: placed.map(({ box }) => box), spots: [...links, ...spots] };
+}
+
+function quantityOf({ layout }: PaintContext, { box }: Plot): PlotMetric | null {
+  if (layout.showsReads) return box === layout.latency ? 'reads' : null;
+  if (layout.chart === 'view-age') return 'view-age';
+  if (box === layout.latency) return 'latency';
+  return layout.chart === 'latency' ? 'lag' : layout.chart;
+}
+
+/** Returns a cause label's text. The default lag plot shows the chosen changefeed, so a label about another changefeed names it. */
+function wordsOf(
+  { cost: { of, id }, words }: DisruptionCauseLabel,
+  { layout, changefeed }: PaintContext,
+): string {
+  const isOther = of === 'changefeed' && layout.chart === 'latency' && id !== changefeed;
+  return isOther && !words.startsWith(id) ? say.story.chart.of(id, words) : words;
+}
+
+/**
+ * Returns the part of a plot where the label of an outage or spike may go: between the peaks of the previous and the next one. A label
+ * above such a peak would read as that peak's cause.
+ */
+function roomOf(cost: Disruption, all: readonly Disruption[], plot: Rect, axis: TimeAxis): Rect {
+  const peaksOf = (some: readonly Disruption[]) => some.map(({ peak, to }) => xOfTime(axis, peak?.at ?? to));
+  const others = all.filter(
+    (each) => !cost.causes.every((cause) => each.causes.some((other) => haveSameRoot(cause, other))),
+  );
+  const left = Math.max(plot.x, ...peaksOf(others.filter(({ to }) => to < cost.from)));
+  const right = Math.min(plot.x + plot.w, ...peaksOf(others.filter(({ from }) => from > cost.to)));
+  return { ...plot, x: left, w: right - left };
+}
+
+/** Finds a box for a label in the highest free row. The label starts where its cause starts, or else ends where its outage or spike ends. */
+function placeOf(
+  room: Rect,
+  w: number,
+  [begins, ends]: readonly [number, number],
+  taken: readonly Rect[],
+): Rect | undefined {
+  if (w > room.w - 4) return undefined;
+  const xs = [begins, Math.min(begins, ends)].map((x) => clamp(x, room.x + 2, room.x + room.w - w - 2));
+  return Array.from({ length: Math.floor((room.h - 2) / ROW_PX) }, (_, row) => room.y + 2 + row * ROW_PX)
+    .flatMap((y) => xs.map((x) => rect(x, y, w, ROW_PX - 1)))
+    .find((box) => !taken.some((other) => overlaps(other, box)));
+}

@@ -1,0 +1,109 @@
+import { currentWaitsOf } from '../../model/cause.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { PublishedDesignId } from '../../scenario/library/designs.ts';
+import type { ChartId, StageContentOptions, StageLayout } from '../stage/layout.ts';
+import type { UiState } from '../state/store.ts';
+import { stagePartOfEmbed } from '../state/tools.ts';
+import { showsTradeOffSwitch } from '../state/trade-off.ts';
+import { pictureHasTrait } from '../subjects/for-story.ts';
+import { readWorkloadsOf } from '../../scenario/workloads/traits.ts';
+import { txnStripHeightOf } from '../state/txn-strip.ts';
+import type { StoryViewContents } from '../state/story-view-contents.ts';
+import { lessonIfOpen } from '../state/lesson.ts';
+import { paneHighlightedByLesson } from '../state/highlighted-pane.ts';
+
+export const CHART_METRIC_BY_DESIGN: Readonly<Record<PublishedDesignId, ChartId>> = {
+  'rawkv-cdc': 'latency',
+  ticdc: 'lag',
+  undo: 'rpo',
+  'partial-checkpoints': 'view-age',
+  'follower-replication': 'cross-zone-traffic',
+};
+
+/** Translates what the story view shows into the rows that the layout must place. */
+export function stageContentOptionsOf(
+  scenario: ScenarioDoc,
+  frame: Frame | null,
+  state: UiState,
+  composed: StoryViewContents,
+): StageContentOptions {
+  const { shown, hidden, design, txnStrip } = composed;
+  const only = stagePartOfEmbed(state.embed) ?? (hidden.has('chart') ? 'present' : null);
+  const isCramped = state.embed !== null || lessonIfOpen(state) !== null;
+  const needsPd = composed.staging.showsPd === true || (frame !== null && isPdTroubled(frame));
+  return {
+    hasChangefeed: composed.hasChangefeed || only === 'tide',
+    hasPd: !hidden.has('cluster') && (!isCramped || needsPd),
+    isPdOptional: !needsPd,
+    hasLocks: composed.hasLocks,
+    hasLedger: composed.hasLedger,
+    txnStripH: txnStrip === null ? 0 : txnStripHeightOf(txnStrip, state),
+    // The panels for materialized views and for an imported cluster show the view switch above themselves, so the layout needs no row for
+    // the switch.
+    hasSwitch: composed.hasSwitch && composed.own !== 'board',
+    isLost: composed.foldsUpstream,
+    hasSubject: shown === 'picture' || shown === 'sorter',
+    captures: laneCountOf(composed, (frame ?? scenario.cluster).captures.length),
+    chart: design === null ? 'latency' : CHART_METRIC_BY_DESIGN[design],
+    hasTable: design !== null && only === null,
+    hasRange: showsRange(state, only),
+    hasBoard: shown === 'board',
+    hasTallBoard: frame !== null && frame.streams.length > 1,
+    readerZones: readWorkloadsOf(scenario).map(({ az = scenario.cluster.clientAz }) => az),
+    showsReads: shown === 'reads',
+    hidesCluster: hidden.has('cluster'),
+    hidesRegions: hidden.has('regions'),
+    hidesSink: hidden.has('sink'),
+    openZone: state.openZone,
+    only,
+    // If the cluster diagram lacks height, it drops the captures and their target first. If the lesson points at those, the diagram scrolls
+    // instead.
+    shrinks:
+      isCramped &&
+      !(paneHighlightedByLesson(state) === 'sink' && lessonIfOpen(state) !== null && !hidden.has('sink')),
+  };
+}
+
+function showsRange({ range, tradeOff }: UiState, only: StageContentOptions['only']): boolean {
+  return range !== null && tradeOff === null && (only === null || only === 'latency');
+}
+
+/**
+ * Returns how many capture lanes the cluster diagram needs: none if the picture draws the captures itself, if the sorter's label names the
+ * only capture, or if the servers lost in a disaster are collapsed into one row.
+ */
+function laneCountOf({ shown, subject, foldsUpstream }: StoryViewContents, captures: number): number {
+  const areDrawn =
+    shown === 'sorter' ? captures === 1 : shown === 'picture' && pictureHasTrait(subject, 'captures');
+  return areDrawn || foldsUpstream ? 0 : captures;
+}
+
+/**
+ * True if a PD member is stopped, or is the cause of a wait, so that the cluster diagram must show PD. Always false after a disaster or
+ * switchover.
+ */
+function isPdTroubled({ processes, recovery, outcome }: Frame): boolean {
+  const named = currentWaitsOf(outcome).flatMap(({ cause }) => cause.who);
+  return (
+    recovery === null &&
+    processes.some(
+      ({ id, kind, cluster, health }) =>
+        kind === 'pd' && cluster === 'upstream' && (health !== 'up' || named.includes(id)),
+    )
+  );
+}
+
+/** Returns the scenario and frame that the page may show. While a run is being opened, that is its scenario and no frame. */
+export function visibleRun({ opening, scenario, frame }: UiState): {
+  scenario: ScenarioDoc | null;
+  frame: Frame | null;
+} {
+  return opening === null ? { scenario, frame } : { scenario: opening.scenario, frame: null };
+}
+
+export const AXIS_SWITCH_PX = 70;
+
+export function isTradeOffSwitchOnTimeline({ isStacked, showsReads }: StageLayout, state: UiState): boolean {
+  return isStacked && showsTradeOffSwitch(state, !showsReads);
+}

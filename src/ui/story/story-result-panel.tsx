@@ -1,0 +1,75 @@
+import { useEffect, useState } from 'react';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { libraryDoc } from '../../scenario/library/index.ts';
+import { storyAfter } from '../../scenario/library/catalogue.ts';
+import { currentBaselineComparison } from '../state/baseline.ts';
+import { isLandingScreen } from '../state/landing-screen.ts';
+import { designOfShownScenario } from '../state/story-view-contents.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { storyResultText } from '../narration/result.ts';
+import { firstSentence } from '../strings/format.ts';
+import { say, translateStory } from '../strings/index.ts';
+import { firstUnfinishedLesson } from '../state/lesson-progress.ts';
+import { lessonPathName } from '../state/title.ts';
+import { LessonPathLink } from '../widgets/path-link.tsx';
+import { useDisplayMode } from '../widgets/use-display-mode.ts';
+import './ending.css';
+
+/** Shows a story's result, and what to do next. The numbers are from the moment when the result appeared, or from the end of the run. */
+export function StoryResultPanel({ scenario }: { scenario: ScenarioDoc }) {
+  const page = usePage();
+  const { isPhone } = useDisplayMode();
+  const hasEnded = useUi(({ shown }) => shown?.run !== 'running');
+  // A design's result waits for its baseline run. Once the run has ended, the baseline must have reached the end too.
+  const isReady = useUi((state) => {
+    const { comparison, shown } = state;
+    if (designOfShownScenario(state) === null) return true;
+    const isThere = hasEnded
+      ? comparison?.own.frame.at === shown?.at
+      : currentBaselineComparison(state) !== null;
+    return isThere || !state.isComparing;
+  });
+  const [told, setTold] = useState({ words: '', hasEnded: false });
+  const isTold = told.words !== '' && told.hasEnded === hasEnded;
+  useEffect(() => {
+    const state = page.store.getState();
+    const { frame } = state;
+    let isWanted = true;
+    if (frame !== null && isReady && !isTold)
+      void page.engine
+        .summary(0, frame.at)
+        .then((summary) =>
+          storyResultText({ scenario, frame, summary }, currentBaselineComparison(state), (filter) =>
+            page.engine.trace(filter),
+          ),
+        )
+        .then((words) => isWanted && setTold({ words, hasEnded }), page.crashed);
+    return () => {
+      isWanted = false;
+    };
+  }, [page, scenario, hasEnded, isReady, isTold]);
+  const isStep = useUi(({ screen }) => screen.kind === 'path');
+  const next = isStep ? null : libraryDoc(storyAfter(scenario.id) ?? '');
+  const onward = next === null ? '' : say.result.next(translateStory(next.id, next.title));
+  const lesson = useUi(isLandingScreen) ? firstUnfinishedLesson() : undefined;
+  const lead = firstSentence(told.words);
+  return (
+    <aside className="story-ending" aria-label={say.result.title}>
+      <p aria-live="polite">
+        <strong>{lead}</strong>
+        {told.words.slice(lead.length)}
+      </p>
+      {lesson ? (
+        <LessonPathLink design={lesson.design} className="btn btn-ink">
+          {lesson.design === 'basics' ? say.course.begin : say.course.next(lessonPathName(lesson.design))}
+        </LessonPathLink>
+      ) : (
+        next !== null && (
+          <button type="button" className="btn" aria-label={onward} onClick={() => page.openStory(next.id)}>
+            {isPhone ? say.result.nextShort : onward}
+          </button>
+        )
+      )}
+    </aside>
+  );
+}

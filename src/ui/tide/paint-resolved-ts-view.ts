@@ -1,0 +1,394 @@
+import { haveSameRoot, innermostChainLink } from '../../model/cause.ts';
+import type { Cause } from '../../model/cause.ts';
+import type { RegionId } from '../../model/ids.ts';
+import { lagAt } from '../../model/journal.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import { changefeedDeliveryOf, regionsById } from '../base/lookup.ts';
+import { briefDuration, shortTs } from '../strings/format.ts';
+import { clamp, rect } from '../base/geometry.ts';
+import type { Point, Rect } from '../base/geometry.ts';
+import { isNonSentinelTs, pdNowMs, tsMs } from '../base/timestamps.ts';
+import { say } from '../strings/index.ts';
+import type { KeyAxisColumn } from '../stage/key-axis.ts';
+import { columnGapFor } from '../stage/layout.ts';
+import {
+  drawDot,
+  withOpacity,
+  horizontalLine,
+  drawPill,
+  stroke,
+  tracePath,
+  penTextWidth,
+  drawText,
+} from '../base/pen.ts';
+import { lagCurveOf, spanExtentOf, highlightedWorstLagUs, xOfWrite } from '../stage/render-state.ts';
+import type { PaintContext } from '../stage/render-state.ts';
+import { paintLineToRootCause, TIMESTAMP_STRIP_PX } from './paint-cause-line.ts';
+import { lineToRootCause } from '../causes/root-cause-line.ts';
+import type { Checkpoint, LagCurve } from '../../model/journal.ts';
+import { isCompleteToCheckpoint, isResolvedTsProvenWrong } from '../../model/proven-wrong.ts';
+
+const WAVE_PX = 46;
+/** The most lines that are drawn from a stuck timestamp to its cause. More would hide the cluster, and mostly end at the same cause. */
+export const CAUSE_LINES_MAX = 2;
+
+/** The resolved ts of one column of the key axis, drawn as a water level. `ageUs` is animated, so that the level rises instead of jumping. */
+export interface ResolvedTsColumn {
+  readonly column: KeyAxisColumn;
+  readonly ts: Ts;
+  readonly ageUs: number;
+}
+
+export function timestampAgeUs(ts: Ts, { frame, now }: PaintContext): number {
+  return Math.max(0, (pdNowMs(frame, now) - tsMs(ts)) * 1_000);
+}
+
+/** Returns the changefeed's checkpoint; null before the first one, when no checkpoint line is drawn. */
+function checkpointOf(curve: LagCurve | undefined): Checkpoint | null {
+  return curve === undefined || curve.checkpoint?.ts === TS_ZERO ? null : curve.checkpoint;
+}
+
+/**
+ * Paints the resolved-ts view (tide), with now at the top edge and age increasing downwards. Each column is filled up to its resolved ts,
+ * and darker below the checkpoint. Returns the y of the checkpoint's line, or null if there is no checkpoint.
+ */
+export function paintResolvedTsView(
+  context: PaintContext,
+  box: Rect,
+  waters: readonly ResolvedTsColumn[],
+  depthUs: number,
+): number | null {
+  const { colours, state, now, changefeed, layout } = context;
+  const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
+  const own = checkpointOf(lagCurveOf(state.journal?.lags, changefeed));
+  const checkpoint = own === null ? null : { ts: own.ts, y: yOf(lagAt(own, now)) };
+  const checkpointY = checkpoint?.y ?? null;
+  const regions = regionsById(context.frame.regions);
+  const stuck = waters.filter(
+    ({ column, ts }) => ts !== TS_ZERO && column.regions.some((id) => regions.get(id)?.isLate),
+  );
+  horizontalLine(context, box.x, box.x + box.w, box.y, { colour: colours.line });
+  for (const water of waters)
+    paintResolvedTsColumn(context, box, water, yOf(water.ageUs), checkpointY, stuck.includes(water));
+  const nearPx = 24 * Math.max(1, context.unit);
+  for (const { column, ageUs } of waters)
+    context.parts.push([
+      `tide:${column.regions[0]}`,
+      rect(column.x, yOf(ageUs) - nearPx, column.w, 1.5 * nearPx),
+    ]);
+  paintSinking(context, waters, yOf, checkpointY ?? box.y + box.h);
+  if (context.hasDetail) for (const water of waters) paintHolders(context, water, yOf);
+  paintCheckpoints(context, box, yOf, checkpointY);
+  // Skip the age label of a resolved ts that a drawn transaction holds back: the labels of that transaction's locks already say for how
+  // long.
+  const held = context.txns?.drawn.flatMap(({ holds }) => holds) ?? [];
+  const labels = stuck
+    .filter(({ column }) => !column.regions.some((id) => held.includes(id)))
+    .flatMap((water) => nameStuck(context, box, water, yOf(water.ageUs)) ?? []);
+  const first = waters.find(({ ts }) => ts !== TS_ZERO);
+  paintNames(context, box, first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) }, checkpoint);
+  paintLines(context, box, stuck, yOf, checkpointY, labels);
+  // Show the hint about the sinking write only while the strip above the resolved-ts view is free: notes about faults and timers use the
+  // same strip.
+  if (
+    context.narrative.followed !== null &&
+    state.episode === null &&
+    !layout.isCompact &&
+    layout.choice === null
+  )
+    drawText(context, say.story.stage.sinks, box.x + 10, box.y - 10, { colour: colours.ink2, size: 12.5 });
+  if (checkpointY !== null) paintWorstLag(context, box, yOf, checkpointY);
+  return checkpointY;
+}
+
+/**
+ * Paints lines to the root cause of the shown changefeed's lag. They start at each resolved ts that the cause holds back, or else at the
+ * checkpoint.
+ */
+function paintLines(
+  context: PaintContext,
+  box: Rect,
+  stuck: readonly ResolvedTsColumn[],
+  yOf: (us: number) => number,
+  checkpointY: number | null,
+  labels: Rect[],
+): void {
+  // The line to a root cause ends at a server, so draw none while the servers are hidden.
+  if (context.hidden.has('cluster')) return;
+  const { frame, changefeed } = context;
+  const cause = changefeedDeliveryOf(frame, changefeed)?.cause ?? null;
+  // If a committing transaction holds back the resolved ts, draw no line to that cause: its locks and its name are already drawn at the
+  // resolved ts.
+  const hasLocks = context.txns?.drawn.some(({ holds }) => holds.length > 0) === true;
+  if (cause === null || (cause.says[0] === 'cause.txn-commits' && hasLocks)) return;
+  const isHeld = (id: RegionId) => {
+    const own = regionsById(frame.regions).get(id)?.cause;
+    return own !== undefined && haveSameRoot(own, cause);
+  };
+  const starts = stuck
+    .filter(({ column }) => column.regions.some(isHeld))
+    .sort((a, b) => a.ts - b.ts)
+    .slice(0, CAUSE_LINES_MAX)
+    .map(({ column, ageUs }) => ({ column, y: yOf(ageUs) }));
+  const column = columnOfCause(cause, context);
+  if (starts.length === 0 && column !== undefined) starts.push({ column, y: checkpointY ?? box.y + box.h });
+  // Omit the label of the line to the root cause if locks are drawn, since their labels take its place. The bar of the changefeed's target
+  // names the same cause.
+  const hold = lineToRootCause(frame, cause);
+  paintLineToRootCause(context, box, starts, hasLocks ? { ...hold, names: [] } : hold, labels);
+}
+
+/**
+ * Returns the column at which the line to a root cause starts: that of the Region in the cause's chain, or else the last column that ends
+ * within the cause's span.
+ */
+function columnOfCause(cause: Cause, context: PaintContext): KeyAxisColumn | undefined {
+  const { frame, changefeed, axis } = context;
+  const id = innermostChainLink(cause, 'via.span')?.[1];
+  const span = frame.changefeeds
+    .find((each) => each.id === changefeed)
+    ?.spans.find((each) => each.span === id);
+  const right = span === undefined ? Infinity : spanExtentOf(span, context)[1];
+  return (
+    axis.columnOf(innermostChainLink(cause, 'via.resolved-ts')?.[1] ?? 0) ??
+    axis.columns.findLast(({ x, w }) => x + w <= right + 1) ??
+    axis.columns[0]
+  );
+}
+
+/** Paints a line for each changefeed's checkpoint. The shown changefeed's line, at `ownY`, is bold. */
+function paintCheckpoints(
+  context: PaintContext,
+  box: Rect,
+  yOf: (us: number) => number,
+  ownY: number | null,
+): void {
+  const { state, now, changefeed, layout } = context;
+  const colour = context.colours.deep;
+  const right = box.x + box.w;
+  for (const other of state.journal?.lags ?? [])
+    if (other.changefeed !== changefeed && other.checkpoint !== null && other.checkpoint.ts !== TS_ZERO)
+      horizontalLine(context, box.x, right, yOf(lagAt(other.checkpoint, now)), { colour, width: 0.7 });
+  if (ownY === null) return;
+  horizontalLine(context, box.x, right, ownY, { colour, width: 2 });
+  // Extend the checkpoint's line to the lag plot, to show that the lag curve traces this level.
+  const { lag } = layout;
+  if (lag !== null && layout.hasChart && !layout.isStacked && !context.hidden.has('cluster'))
+    withOpacity(context, 0.4, () => horizontalLine(context, right, lag.x, ownY, { colour }));
+}
+
+/** Marks the worst checkpoint lag after the commands that are being narrated, once the checkpoint has recovered from it. */
+function paintWorstLag(
+  context: PaintContext,
+  box: Rect,
+  yOf: (us: number) => number,
+  checkpointY: number,
+): void {
+  const { frame, changefeed } = context;
+  // Do not mark the worst lag while the lag has a current cause, whose label takes the same place. The chart still shows the peak.
+  if (frame.outcome.delivery.some(({ id, cause }) => id === changefeed && cause !== null)) return;
+  const worstUs = highlightedWorstLagUs(context);
+  if (worstUs === null || yOf(worstUs) < checkpointY + 12) return;
+  horizontalLine(context, box.x, box.x + box.w, yOf(worstUs), { colour: context.colours.accent, width: 1.6 });
+  drawPill(context, say.story.stage.lagReached(worstUs), box.x + box.w - 8, yOf(worstUs));
+}
+
+export function paintResolvedTsColumn(
+  context: PaintContext,
+  box: Rect,
+  { column, ts }: ResolvedTsColumn,
+  y: number,
+  checkpointY: number | null,
+  isStuck: boolean,
+): void {
+  const { ctx, colours, state, now } = context;
+  const gutter = column.isBin ? 0 : columnGapFor(column.w);
+  const [left, right, bottom] = [column.x + gutter / 2, column.x + column.w - gutter / 2, box.y + box.h];
+  if (ts === TS_ZERO) {
+    ctx.fillStyle = colours.shade;
+    ctx.fillRect(left, box.y + 2, right - left, box.h - 2);
+    return;
+  }
+  const phase = state.reducedMotion ? 0 : now / 1e6 / (state.scenario?.rate ?? 1);
+  const height = isStuck || column.isBin ? 0 : 1.7;
+  const count = height === 0 ? 1 : Math.ceil((right - left) / 5);
+  const surface: Point[] = Array.from({ length: count + 1 }, (_, i) => {
+    const x = left + ((right - left) * i) / count;
+    return { x, y: y + height * Math.sin(2 * Math.PI * (x / WAVE_PX - phase / 3)) };
+  });
+  tracePath(context, [...surface, { x: right, y: bottom }, { x: left, y: bottom }]);
+  ctx.fillStyle = colours.waterTop;
+  ctx.fill();
+  if (checkpointY !== null) {
+    const top = Math.max(y, checkpointY);
+    ctx.fillStyle = colours.water;
+    withOpacity(context, 0.3, () => ctx.fillRect(left, top, right - left, bottom - top));
+  }
+  stroke(
+    context,
+    surface,
+    isStuck ? { colour: colours.accent, width: 2.4 } : { colour: colours.water, width: 1.8 },
+  );
+}
+
+/**
+ * Paints a dot for each acknowledged write, which sinks as it ages: hollow until its column's resolved ts has passed it, and gone once the
+ * checkpoint has.
+ */
+function paintSinking(
+  context: PaintContext,
+  waters: readonly ResolvedTsColumn[],
+  yOf: (us: number) => number,
+  floor: number,
+): void {
+  const { state, axis, colours, layout, frame, now } = context;
+  const nowMs = pdNowMs(frame, now);
+  const stampY = yOf(waters.find(({ ts }) => ts !== TS_ZERO)?.ageUs ?? 0) + 13 * layout.unit;
+  const radius = Math.max(1.8, (axis.columns.length > 12 ? 1.9 : 2.6) * layout.unit);
+  for (const each of state.journal?.writes ?? []) {
+    if (each.ts === TS_ZERO || each.outcome !== 'acked') continue;
+    const y = yOf((nowMs - tsMs(each.ts)) * 1_000);
+    if (y >= floor - 1) continue;
+    const x = xOfWrite(each, axis);
+    const water = waters.findLast(({ column }) => column.x <= x);
+    if (water === undefined || water.ts === TS_ZERO) continue;
+    // Skip dots that would cover the first column's timestamp label.
+    if (
+      !layout.isCompact &&
+      x < layout.header.x + TIMESTAMP_STRIP_PX * layout.unit &&
+      Math.abs(y - stampY) < 11 * layout.unit
+    )
+      continue;
+    const { column } = water;
+    const inset = Math.min(column.w / 2, radius + 3);
+    const at = { x: clamp(x, column.x + inset, column.x + column.w - inset), y };
+    if (each.ts > water.ts) drawDot(context, at, radius, null, colours.deep);
+    else withOpacity(context, 0.75, () => drawDot(context, at, radius, colours.deep));
+  }
+}
+
+/**
+ * Paints what a Region's resolved ts may not pass: a square for each lock or unapplied write. A dotted line marks the Region's newest write
+ * until it is resolved.
+ */
+function paintHolders(
+  context: PaintContext,
+  { column, ts }: ResolvedTsColumn,
+  yOf: (us: number) => number,
+): void {
+  const { ctx, colours, frame, axis } = context;
+  const region = column.isBin ? undefined : regionsById(frame.regions).get(column.regions[0] ?? 0);
+  if (region === undefined) return;
+  const [left, right] = [column.x + 5, column.x + column.w - 5];
+  if (isNonSentinelTs(region.maxTs) && region.maxTs > ts)
+    horizontalLine(context, left, right, yOf(timestampAgeUs(region.maxTs, context)), {
+      colour: colours.ink2,
+      dashes: [1.5, 3],
+    });
+  ctx.fillStyle = colours.ink;
+  for (const held of region.inFlight)
+    if (isNonSentinelTs(held.ts))
+      ctx.fillRect(
+        clamp(xOfWrite(held, axis), left, right) - 2.5,
+        yOf(timestampAgeUs(held.ts, context)) - 2.5,
+        5,
+        5,
+      );
+}
+
+/** Labels a stuck resolved ts with its age. Returns the label's box, or null if there is no room. */
+function nameStuck(
+  context: PaintContext,
+  box: Rect,
+  { column, ageUs }: ResolvedTsColumn,
+  y: number,
+): Rect | null {
+  const lettering = {
+    colour: context.colours.accent,
+    size: 14,
+    weight: 600,
+    align: 'center',
+  } as const;
+  const words = [say.story.stage.stuck(ageUs), briefDuration(ageUs)].find(
+    (each) => penTextWidth(context, each, lettering) < column.w - 2,
+  );
+  if (words === undefined || y < box.y + 20) return null;
+  // Write dots pile up above a stuck resolved ts, so the label gets a solid background.
+  const w = penTextWidth(context, words, lettering) + 4;
+  context.ctx.fillStyle = context.colours.paper;
+  const h = 16 * Math.max(1, context.unit);
+  const ground = rect(column.x + (column.w - w) / 2, y - 3 - h, w, h);
+  context.ctx.fillRect(ground.x, ground.y, w, h);
+  drawText(context, words, column.x + column.w / 2, y - 3 - h / 2, lettering);
+  return ground;
+}
+
+type Mark = { readonly ts: Ts; readonly y: number } | null;
+
+/** Paints the labels of the resolved ts and the checkpoint in the margin, without overlap, with thin lines to their levels. */
+function paintNames(context: PaintContext, box: Rect, resolved: Mark, checkpoint: Mark): void {
+  const { colours, layout, frame, changefeed } = context;
+  const { isCompact, unit } = layout;
+  const words = say.story.stage;
+  const lineH = Math.max(13, 17 * unit);
+  const blockH = lineH * (box.h > (isCompact ? 64 : 110) ? 2 : 1) + 6;
+  const top = clamp(resolved?.y ?? box.y + 14, box.y + 6, box.y + box.h - 2 * blockH + lineH);
+  const [checkpointY, bottomY] = [checkpoint?.y ?? Infinity, box.y + box.h];
+  const bottom = clamp(checkpointY, top + blockH, box.y + box.h - blockH + lineH);
+  const left = isCompact ? 4 : 12 * unit;
+  const stampOf = (mark: Mark) =>
+    context.staging.conceals?.includes('timestamps') === true ? '' : shortTs(mark?.ts ?? TS_ZERO);
+  for (const [part, mark, y, floor, name, meaning, colour] of [
+    [
+      'tide:resolved-ts',
+      resolved,
+      top,
+      Math.min(checkpointY, bottomY),
+      words.resolvedTs,
+      isResolvedTsProvenWrong(frame.outcome) ? '' : words.resolvedMeans,
+      colours.s1,
+    ],
+    [
+      'tide:checkpoint',
+      checkpoint,
+      bottom,
+      bottomY,
+      words.checkpoint,
+      isCompleteToCheckpoint(frame.outcome, changefeedDeliveryOf(frame, changefeed))
+        ? words.checkpointMeans
+        : '',
+      colours.deep,
+    ],
+  ] as const) {
+    const lettering = { colour, size: isCompact ? 12 : 15, weight: 600 };
+    drawText(context, name, left, y, lettering);
+    context.parts.push([part, rect(left - 2, y - 0.6 * lineH, box.x - left - 8, blockH)]);
+    const stamp = stampOf(mark);
+    if (isCompact && blockH > 2 * lineH)
+      drawText(context, stamp.replace(' · ', '·'), left, y + lineH, { colour: colours.ink2, size: 11 });
+    else if (blockH > 2 * lineH)
+      drawText(context, meaning, left, y + lineH, { colour: colours.ink2, size: 12.5 });
+    if (mark === null || isCompact) continue;
+    const from = left + penTextWidth(context, name, lettering) + 10;
+    withOpacity(context, 0.55, () =>
+      stroke(
+        context,
+        [
+          { x: from, y },
+          { x: box.x - 22, y },
+          { x: box.x - 4, y: mark.y },
+        ],
+        { colour },
+      ),
+    );
+    // Write the timestamp below its line, if the next line or the bottom edge leaves room.
+    if (floor - mark.y > lineH + 2)
+      drawText(context, stamp, box.x + 10, mark.y + 0.7 * lineH, {
+        colour: colours.ink,
+        mono: true,
+        size: 12.5,
+        weight: 500,
+      });
+  }
+}

@@ -1,0 +1,219 @@
+import type { LockRow } from '../../model/txn.ts';
+import { roundRect } from '../base/canvas.ts';
+import { clamp, overlaps, rect } from '../base/geometry.ts';
+import type { Point, Rect } from '../base/geometry.ts';
+import { drawDot, stroke, penTextWidth, drawText } from '../base/pen.ts';
+import type { TextStyle } from '../base/pen.ts';
+import type { PaintContext } from '../stage/render-state.ts';
+import { say } from '../strings/index.ts';
+import { titleOfDrawnTxn } from '../subjects/transactions.ts';
+import type { DrawnTxn } from '../subjects/transactions.ts';
+import { timestampAgeUs } from '../tide/paint-resolved-ts-view.ts';
+import type { ResolvedTsColumn } from '../tide/paint-resolved-ts-view.ts';
+import { xInColumn } from './layout-locks.ts';
+import { PADLOCK_BODY_PATH, txnColour, PADLOCK_SHACKLE_PATH } from './padlock.ts';
+import { countPrewritten } from './text.ts';
+
+interface Tide {
+  readonly box: Rect;
+  readonly waters: readonly ResolvedTsColumn[];
+  readonly yOf: (us: number) => number;
+  readonly checkpointY: number | null;
+  readonly radius: number;
+  /** The areas already drawn on, which labels must avoid. */
+  readonly taken: Rect[];
+}
+
+interface Lying extends Point {
+  readonly row: LockRow;
+  readonly water: ResolvedTsColumn;
+}
+
+/**
+ * Paints prewritten locks and their transactions' names on the resolved-ts view (tide). A lock is drawn at its start ts, or at the resolved
+ * ts if that is newer.
+ */
+export function paintLocksOnResolvedTsView(
+  context: PaintContext,
+  box: Rect,
+  waters: readonly ResolvedTsColumn[],
+  depthUs: number,
+  checkpointY: number | null,
+): void {
+  const drawn = context.txns?.drawn ?? [];
+  const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
+  const tide: Tide = { box, waters, yOf, checkpointY, radius: Math.max(8, 11 * context.unit), taken: [] };
+  const lying = drawn.map((txn) => ({ txn, locks: lyingOf(context, txn, tide) }));
+  for (const { txn, locks } of lying) paintLocks(context, txn, locks, tide);
+  for (const { txn, locks } of lying)
+    for (const lock of locks) if (txn.holds.includes(lock.row.region)) nameHold(context, txn, lock, tide);
+  for (const { txn, locks } of lying) {
+    if (locks.length === 0) namePassed(context, txn, tide);
+    else if (txn.holds.length === 0) nameOwner(context, txn, locks, tide);
+  }
+}
+
+function waterOf({ region }: LockRow, { waters }: Tide): ResolvedTsColumn | undefined {
+  return waters.find(({ column, ts }) => ts !== 0 && column.regions.includes(region));
+}
+
+function lyingOf(context: PaintContext, { leaderLocks, startTs }: DrawnTxn, tide: Tide): Lying[] {
+  return leaderLocks.flatMap((row) => {
+    const water = waterOf(row, tide);
+    if (row.kind !== 'prewritten' || water === undefined) return [];
+    const level = tide.yOf(Math.min(water.ageUs, timestampAgeUs(startTs, context)));
+    const x = xInColumn(row.firstKey, water.column, context.axis, tide.radius + 4);
+    return [{ row, water, x, y: Math.max(tide.box.y + 2, level - 0.75 * tide.radius) }];
+  });
+}
+
+function paintLocks(
+  context: PaintContext,
+  txn: DrawnTxn,
+  locks: readonly Lying[],
+  { radius, taken }: Tide,
+): void {
+  const { ctx, colours, axis } = context;
+  const colour = txnColour(txn.colour, colours);
+  if (locks.every(({ row }) => row.count === 1))
+    stroke(
+      context,
+      locks.toSorted((a, b) => a.x - b.x),
+      { colour, width: 1.5 },
+    );
+  for (const { row, water, x, y } of locks) {
+    if (row.count > 1) {
+      const right = xInColumn(row.lastKey, water.column, axis, 8);
+      roundRect(ctx, rect(x, y, Math.max(4, right - x), 0.65 * radius), 3);
+      ctx.fillStyle = colour;
+      ctx.fill();
+    }
+    drawDot(context, { x, y }, radius, colours.panel, row.firstKey === row.primary ? colour : undefined);
+    ctx.save();
+    ctx.translate(x, y);
+    ctx.scale(radius / 12, radius / 12);
+    [ctx.fillStyle, ctx.strokeStyle, ctx.lineWidth] = [colour, colour, 1.5];
+    ctx.stroke(new Path2D(PADLOCK_SHACKLE_PATH + PADLOCK_BODY_PATH));
+    ctx.fill(new Path2D(PADLOCK_BODY_PATH));
+    ctx.restore();
+    taken.push(rect(x - radius, y - radius, 2 * radius, 2 * radius));
+  }
+}
+
+/** Draws the first of `choices` that fits at a free place, and reserves its area. Returns false if none fits. */
+function writeFree(
+  context: PaintContext,
+  tide: Tide,
+  choices: readonly string[],
+  lettering: TextStyle,
+  placesFor: (w: number) => readonly Point[],
+): boolean {
+  const { box, taken } = tide;
+  const h = (lettering.size ?? 13) * Math.max(0.85, context.unit) + 3;
+  for (const words of choices) {
+    const w = penTextWidth(context, words, lettering) + 6;
+    const free = placesFor(w)
+      .map(({ x, y }) => rect(clamp(x - w / 2, box.x, box.x + box.w - w), y - h / 2, w, h))
+      .find(
+        (each) =>
+          each.y >= box.y - (context.layout.isStacked ? 8 : 24) &&
+          each.y + h <= box.y + box.h &&
+          taken.every((other) => !overlaps(each, other)),
+      );
+    if (free === undefined) continue;
+    taken.push(free);
+    drawText(context, words, free.x + w / 2, free.y + h / 2, { ...lettering, align: 'center' });
+    return true;
+  }
+  return false;
+}
+
+/** Labels a Region whose resolved ts is held back: for how long, and by which transaction's locks. */
+function nameHold(context: PaintContext, txn: DrawnTxn, { row, water, x, y }: Lying, tide: Tide): void {
+  const own = txn.leaderLocks.filter(({ region, kind }) => region === row.region && kind === 'prewritten');
+  if (own[0] !== row) return;
+  const { colours, now, unit, layout } = context;
+  const words = say.txn.tide;
+  const colour = txnColour(txn.colour, colours);
+  const owner = say.txn.quoted(titleOfDrawnTxn(txn));
+  const { column } = water;
+  const middle = column.x + column.w / 2;
+  const lineH = Math.max(15, 22 * unit);
+  const room = y - tide.radius - tide.box.y;
+  const top = tide.box.y + Math.max(0, room / 2 - lineH) + lineH / 2;
+  const within = (at: number) => (w: number) => (w < Math.max(column.w, 150) ? [{ x: middle, y: at }] : []);
+  const held = words.heldFor(
+    txn.life?.hold === undefined || txn.life.hold === null ? water.ageUs : now - txn.life.hold.from,
+  );
+  const small = { colour: colours.ink, size: 13.5, halo: colours.paper };
+  if (room >= 2 * lineH - 6) {
+    const large = { colour, size: layout.isCompact ? 13 : 21, weight: 700, halo: colours.paper };
+    writeFree(context, tide, [held], large, within(top));
+    if (
+      writeFree(
+        context,
+        tide,
+        [words.by(countPrewritten(own), owner), words.byShort(owner)],
+        small,
+        within(top + lineH + 1),
+      )
+    )
+      return;
+  }
+  writeFree(
+    context,
+    tide,
+    [`${held} ${words.byShort(owner)}`, owner],
+    { ...small, colour, weight: 600 },
+    (w) => besides({ x, y: y - 7 }, w, tide),
+  );
+}
+
+function besides({ x, y }: Point, w: number, { radius }: Tide): Point[] {
+  return [
+    { x: x + radius + w / 2 + 1, y },
+    { x: x - radius - w / 2 - 1, y },
+    { x, y: y - radius - 10 },
+    { x, y: y + radius + 18 },
+  ];
+}
+
+function nameOwner(context: PaintContext, txn: DrawnTxn, locks: readonly Lying[], tide: Tide): void {
+  const { colours } = context;
+  const owner = say.txn.quoted(titleOfDrawnTxn(txn));
+  const xs = locks.map(({ x }) => x);
+  const [left, right, y] = [Math.min(...xs), Math.max(...xs), locks[0]?.y ?? 0];
+  const lettering = { colour: txnColour(txn.colour, colours), weight: 600, halo: colours.paper };
+  writeFree(context, tide, [say.txn.tide.cannotPass(owner), owner], lettering, (w) => [
+    ...(right - left > w + 2 * tide.radius ? [{ x: (left + right) / 2, y: y - 11 }] : []),
+    ...besides({ x: right, y: y - (locks.some(({ row }) => row.count > 1) ? 8 : 0) }, w, tide),
+  ]);
+}
+
+/** Adds a note if the resolved ts has passed a named transaction's pessimistic lock, which does not hold it back. */
+function namePassed(
+  context: PaintContext,
+  { name, startTs, leaderLocks: [lock] }: DrawnTxn,
+  tide: Tide,
+): void {
+  const water = lock === undefined ? undefined : waterOf(lock, tide);
+  if (name === null || water === undefined || water.ts <= startTs) return;
+  const { column } = water;
+  const lettering = { colour: context.colours.ink, weight: 500, align: 'center' } as const;
+  const lines = say.txn.tide.passed(say.txn.quoted(name));
+  const w = Math.max(...lines.map((line) => penTextWidth(context, line, lettering)));
+  // Place the note clear of the checkpoint's line and, if possible, of the writes above that line.
+  const surfaceY = tide.yOf(water.ageUs);
+  const lineY = Math.max(surfaceY, tide.checkpointY ?? 0);
+  const y = tide.box.y + tide.box.h - lineY >= 50 ? lineY + 24 : (surfaceY + lineY) / 2 - 6;
+  if (y < surfaceY + 12) return;
+  const box = rect(column.x + column.w - w - 14, y - 8, w, 34);
+  if (
+    box.x < column.x + 4 ||
+    box.y + box.h > tide.box.y + tide.box.h ||
+    tide.taken.some((other) => overlaps(box, other))
+  )
+    return;
+  tide.taken.push(box);
+  for (const [i, line] of lines.entries()) drawText(context, line, box.x + w / 2, y + 17 * i, lettering);
+}
