@@ -55,6 +55,13 @@ function questionsOf({ store, controller }: Page): (readonly [words: string, run
   return frame?.outcome.delivery.length === 0 ? [write] : [write, lag];
 }
 
+type MakeRow = (
+  group: CommandPaletteRow['group'],
+  words: string,
+  hint: string,
+  run: () => void,
+) => CommandPaletteRow;
+
 /** Returns all rows of the palette, with the actions on the selected entity first. */
 function makeEntries(page: Page, close: () => void): readonly CommandPaletteRow[] {
   const { store, controller } = page;
@@ -64,12 +71,7 @@ function makeEntries(page: Page, close: () => void): readonly CommandPaletteRow[
     runActionOrOpenForm(page, offer);
   };
   const ask = (action: DraftAction) => store.setState({ paletteOpen: false, asking: { action } });
-  const plain = (
-    group: CommandPaletteRow['group'],
-    words: string,
-    hint: string,
-    run: () => void,
-  ): CommandPaletteRow => ({
+  const plain: MakeRow = (group, words, hint, run) => ({
     words,
     hint,
     impossible: '',
@@ -130,6 +132,14 @@ function makeEntries(page: Page, close: () => void): readonly CommandPaletteRow[
     ...libraryList().map((story) =>
       plain('stories', translateStory(story.id, story.title), story.id, () => page.openStory(story.id)),
     ),
+    ...pageRows(page, plain),
+  ];
+}
+
+/** Returns the palette's rows that open a dialog or change the page's settings. */
+function pageRows(page: Page, plain: MakeRow): CommandPaletteRow[] {
+  const { store, controller } = page;
+  return [
     plain('page', store.getState().tool === null ? say.dock.open : say.dock.close, 'P', () =>
       toggleDock(controller),
     ),
