@@ -7,7 +7,7 @@ import type { WriteRefusal } from '../model/target-errors.ts';
 import type { TraceEvent } from '../model/trace.ts';
 import type { ActorContext, Message, Timer, QueuedWork } from './actor.ts';
 
-/** A `ActorContext` that forwards every call to another. Subclasses override the calls that they intercept between an actor and its context. */
+/** An `ActorContext` that forwards every call to another. Subclasses override the calls that they intercept between an actor and its context. */
 export class ForwardingContext implements ActorContext {
   protected readonly ctx: ActorContext;
 

@@ -489,8 +489,9 @@ export class DownstreamEquality extends CheckBase {
   }
 
   /**
-   * True if the key is compared between the clusters: some changefeed must replicate it, or there is no changefeed. A key whose last change
-   * is older than the changefeed is compared only if it is downstream anyway and no other changefeed can have left it there.
+   * True if the two clusters are compared at this key. Without changefeeds, all keys are. Otherwise a changefeed must cover the key, and
+   * must have started before the key's last change. An older key counts too if the downstream cluster has it, unless it may be left over
+   * from an earlier changefeed.
    */
   private inScope(key: number, scopes = this.scopes.all()): boolean {
     if (scopes.length === 0) return true;

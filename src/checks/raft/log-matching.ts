@@ -95,7 +95,7 @@ class LogMatching extends CheckBase {
     const { from, terms, digests, store } = event;
     const log = this.logs.of(event.region, store);
     const first = this.first.get(event.region) ?? from;
-    // A peer's log that is not known yet must begin at the Region's first index, or with a snapshot.
+    // If the trace has shown no entry or snapshot of this peer yet, its first append must not start after the Region's first index.
     const next = log.formerLast === 0 ? first : log.formerLast + 1;
     this.evaluations++;
     if (from > next) {

@@ -7,19 +7,19 @@ import { hasWriteFailed } from '../../model/journal.ts';
 
 const TWINS_MAX = 400;
 /**
- * A probe write sent along with a command counts as slowed if it takes at least this many times as long as it does without the command, and
+ * A test write sent along with a command counts as slowed if it takes at least this many times as long as it does without the command, and
  * as the median write. Jitter alone stays below this.
  */
 const SLOWED_FACTOR = 1.5;
 
 export interface TestWriteSetup {
   readonly keys: readonly string[];
-  /** The median latency of the writes shortly before the commands; null if there were none, or if the commands have no probe write. */
+  /** The median latency of the writes shortly before the commands; null if there were none, or if the commands have no test write. */
   readonly medianUs: number | null;
 }
 
 /**
- * Matches the probe writes and the writes to `ranges` between the runs with and without the commands, by key and start time. A matched pair
+ * Matches the test writes and the writes to `ranges` between the runs with and without the commands, by key and start time. A matched pair
  * is called twins. Writes that are open or failed in either run, or were retried without the commands, are left out.
  */
 export function matchWritesAcrossRuns(

@@ -93,7 +93,7 @@ export class WithAndWithoutRuns {
 }
 
 /**
- * Subtracts from the mean latencies the delays of the probe writes that are sent along with a command. Under a light load, one delayed
+ * Subtracts from the mean latencies the delays of the test writes that are sent along with a command. Under a light load, one delayed
  * probe would suggest that all writes were slower.
  */
 function withoutDelays(

@@ -71,7 +71,7 @@ export class ProtocolStepLog {
 
   constructor(
     private readonly commandTimes: readonly SimTime[],
-    /** The values of the probe writes that were sent along with the commands. */
+    /** The values of the test writes that were sent along with the commands. */
     private readonly testValues: readonly string[],
   ) {}
 
@@ -82,7 +82,7 @@ export class ProtocolStepLog {
   note(record: TraceRecord, hasChangefeeds: boolean): void {
     const { event } = record;
     if (!STEP_KINDS.has(event.kind)) return;
-    // Skip the answer to an automatic probe write, which would be mistaken for the answer to the user's next request.
+    // Skip the answer to an automatic test write, which would be mistaken for the answer to the user's next request.
     if (event.kind === 'client.answered' && this.testValues.some((value) => event.typed.includes(value)))
       return;
     this.trackWork(record, hasChangefeeds);

@@ -7,8 +7,8 @@ import type { Run } from '../run/run.ts';
 import { hasRequestsInFlight } from './requests-in-flight.ts';
 
 /**
- * Tracks when a run has been quiet, which means idle except for commands still to come. The run is finished (drained) from the first time
- * that it is quiet with no command left. Adding or removing a command can therefore change the trace before that command, but never before
+ * When a run was quiet (idle except for commands still to come), and whether it has finished (drained). A run finishes the first time that
+ * it is quiet with no command left, and traces that. So a later command can add or remove an earlier trace record, though none before
  * `firstQuietAt`.
  */
 export interface IdleState {

@@ -13,7 +13,7 @@ export interface ZoneLoss {
   readonly ok: boolean;
 }
 
-/** Measures the cluster of the story `aStoreDiesStory` after it permanently loses one of its three zones. The seed selects the zone. */
+/** Measures the cluster of the story `a-store-dies` after it permanently loses one of its three zones. The seed selects the zone. */
 export function measureZoneLoss(seed: number, config: SystemConfig): ZoneLoss {
   const electionUs = config.raft.electionTicks * config.raft.tickUs;
   const lostAt = electionUs + 5_000 * US_PER_MS;

@@ -6,7 +6,7 @@ import type { EventOf, TraceEvent, TraceKind } from '../../model/trace.ts';
 import type { ActorContext, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 
 /**
- * A {@link ActorContext} for tests of one actor without a world: it records every effect, and time stands still
+ * An {@link ActorContext} for tests of one actor without a world: it records every effect, and time stands still
  * until the test moves it. Tests only.
  */
 export class FakeContext implements ActorContext {

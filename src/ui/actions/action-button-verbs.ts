@@ -81,7 +81,7 @@ function verbIn(state: UiState, id: ActionButtonVerbId): ActionButtonVerb | unde
   return allActionButtonVerbs(state).find((verb) => verb.id === id);
 }
 
-/** True for the story `aStoreDiesStory`, whose load is too light to show what Split and Move leader cost without an extra write. */
+/** True for the story `a-store-dies`, whose load is too light to show what Split and Move leader cost without an extra write. */
 export function storyNeedsTestWrite({ scenario }: UiState): boolean {
   return scenario?.id === aStoreDiesStory.id;
 }

@@ -33,7 +33,7 @@ export function CompareWithVariantTool() {
   const scenario = useMemo(() => (opened === null ? null : { ...opened, commands }), [opened, commands]);
   return (
     <div className="@container relative h-full overflow-y-auto px-[14px] py-[5px]" data-view="variant">
-      {/* The key resets the comparison when the times or kinds of the commands change, since its results no longer hold for the new run. */}
+      {/* The key resets the form's end time when the times or kinds of the commands change. */}
       {scenario !== null && (
         <Comparison
           key={commands.map((command) => `${command.at} ${command.do}`).join()}

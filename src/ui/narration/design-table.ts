@@ -89,7 +89,7 @@ function viewsRow(sides: readonly ComparisonSide[]): DesignComparisonRow {
     name: hasRestarts ? words.restarted : words.fellBehind,
     cells: sides.map(({ stream, frame }) => {
       if (stream === null || stream.views.length === 0) return '–';
-      // The page marks a materialized view as late as soon as the view has a `cause`, so count such a view as behind in this table too.
+      // A materialized view that is being delayed right now counts as behind too, because its card already shows the delay.
       const present = frame.streams.find(({ id }) => id === stream.id)?.views ?? [];
       const behind = stream.views.filter(
         ({ name, fellBehind }) =>

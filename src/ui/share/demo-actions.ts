@@ -30,7 +30,7 @@ export interface RunWithUserCommands {
   readonly commands: readonly ScenarioCommand[];
   /** True for a command that the user gave and the run accepted. The Playwright driver throws on a refused command. */
   readonly isClick: (command: ScenarioCommand) => boolean;
-  /** True if a click makes the run continue past its end, as in every run but that of an imported cluster. */
+  /** True if a click makes the run continue past its end. False for an imported cluster. */
   readonly continues: boolean;
   /** The times at which a merge froze a Region. Null unless the action buttons also send a test write in this run. */
   readonly freezes: readonly SimTime[] | null;

@@ -79,8 +79,8 @@ function colourOf({ colours }: PaintContext, { stream, isBaseline }: Cluster): s
 }
 
 /**
- * Returns the curves of a streaming cluster's view ages: one for the oldest materialized view that no command has affected, and one for the
- * affected views. If all views commit together, there is no such split.
+ * Returns the curves that show how stale a streaming cluster's materialized views are. Views that a command has affected get a separate
+ * curve, unless all views commit together. A curve follows the stalest of its views.
  */
 function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster): DesignMetricCurve[] {
   const { state, now, colours } = context;
