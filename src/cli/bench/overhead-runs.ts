@@ -9,10 +9,10 @@ import type { CliDependencies } from '../dependencies.ts';
 import { median } from './stats.ts';
 
 /** The variants that `bench overhead` compares. Each runs the load of the story `ycsb-a`, every thread as fast as it is answered. */
-export const CAPTURE_VARIANTS = ['off', 'hlc', 'batch-tso', 'lock-free'] as const;
-export type CaptureVariant = (typeof CAPTURE_VARIANTS)[number];
+export const CDC_OVERHEAD_VARIANTS = ['off', 'hlc', 'batch-tso', 'lock-free'] as const;
+export type CdcOverheadVariant = (typeof CDC_OVERHEAD_VARIANTS)[number];
 
-export const VARIANT_LABELS: Readonly<Record<CaptureVariant, string>> = {
+export const VARIANT_LABELS: Readonly<Record<CdcOverheadVariant, string>> = {
   off: 'capture off',
   hlc: 'HLC',
   'batch-tso': 'batched TSO',
@@ -34,7 +34,7 @@ const START_US = US_PER_S;
 const WARM_UP_US = 50 * US_PER_MS;
 
 export interface OverheadSetup {
-  readonly build: CaptureVariant;
+  readonly build: CdcOverheadVariant;
   readonly threads: number;
   readonly costs?: CostOverrides;
 }

@@ -14,7 +14,12 @@ import {
   sampleOverhead,
   CLIENT_THREADS,
 } from './overhead-runs.ts';
-import type { CaptureVariant, MetricsWithRatios, OverheadMetrics, OverheadSetup } from './overhead-runs.ts';
+import type {
+  CdcOverheadVariant,
+  MetricsWithRatios,
+  OverheadMetrics,
+  OverheadSetup,
+} from './overhead-runs.ts';
 import type { CliDependencies } from '../dependencies.ts';
 
 /**
@@ -51,7 +56,7 @@ export interface OverheadCurve {
 }
 
 export interface OverheadSweep extends OverheadCurve {
-  readonly build: CaptureVariant;
+  readonly build: CdcOverheadVariant;
   readonly varies: 'threads' | (typeof COST_SETTINGS)[number];
 }
 

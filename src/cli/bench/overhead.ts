@@ -7,7 +7,7 @@ import { runScenario } from '../run-scenario.ts';
 import type { Io } from '../io.ts';
 import {
   VARIANT_LABELS,
-  CAPTURE_VARIANTS,
+  CDC_OVERHEAD_VARIANTS,
   compareWithBaseline,
   overheadPercent,
   OVERHEAD_GOAL_PERCENT,
@@ -15,7 +15,7 @@ import {
   overheadScenario,
   CLIENT_THREADS,
 } from './overhead-runs.ts';
-import type { CaptureVariant, MetricsWithRatios, OverheadMetrics } from './overhead-runs.ts';
+import type { CdcOverheadVariant, MetricsWithRatios, OverheadMetrics } from './overhead-runs.ts';
 import { overheadSweeps } from './overhead-sweeps.ts';
 import type { OverheadSweep } from './overhead-sweeps.ts';
 import type { CliDependencies } from '../dependencies.ts';
@@ -32,7 +32,7 @@ const RUN_US = US_PER_S;
 /** The p99 overhead that the real system claims (rfcs: text/0083-rawkv-change-data-capture.md). */
 const CLAIM_PERCENT = 3;
 
-type Row = MetricsWithRatios & { readonly build: CaptureVariant };
+type Row = MetricsWithRatios & { readonly build: CdcOverheadVariant };
 
 export async function benchOverhead(
   seeds: number,
@@ -41,7 +41,7 @@ export async function benchOverhead(
   parts: CliDependencies,
 ): Promise<Result<number>> {
   const rows: Row[] = [];
-  for (const build of CAPTURE_VARIANTS) {
+  for (const build of CDC_OVERHEAD_VARIANTS) {
     const runs: OverheadMetrics[] = [];
     for (let seed = 1; seed <= seeds; seed++) {
       io.err(`measuring ${VARIANT_LABELS[build]}, seed ${seed} of ${seeds} …\n`);

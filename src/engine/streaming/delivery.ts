@@ -114,7 +114,7 @@ export function streamingClusterSummaries(scenario: ScenarioDoc, world: World) {
 }
 
 /** A number that changes when a frontend gets another version of its views. */
-export function frontendChangeCounter(scenario: ScenarioDoc, world: World): number {
+export function sumOfSqlFrontendVersions(scenario: ScenarioDoc, world: World): number {
   if (scenario.cluster.streaming === undefined) return 0;
   return streamingClustersOf(scenario, world).reduce(
     (sum, { frontend }) => sum + (frontend.version?.id ?? -1),

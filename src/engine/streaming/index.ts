@@ -5,6 +5,6 @@ export { StreamStats } from './stats.ts';
 export {
   streamingClusterSummaries,
   viewPositions,
-  frontendChangeCounter,
+  sumOfSqlFrontendVersions,
   type ViewPosition,
 } from './delivery.ts';

@@ -1,4 +1,4 @@
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { atSeconds } from './scripted-story.ts';
 import { defineStory } from './story.ts';
 
@@ -10,7 +10,7 @@ export const addressReusedStory = defineStory({
     'Without R-STORE-ID it keeps asking for store 1, and the lag grows for ever.',
   seed: 1,
   cluster: CDC_CLUSTER,
-  config: NO_SAFE_INTERVAL_CONFIG,
+  config: CONFIG_WITHOUT_SAFE_INTERVAL,
   workload: [mixedTraffic({ threads: 2, endAtUs: atSeconds(7), thinkUs: atSeconds(0.1) })],
   commands: [
     { at: atSeconds(1), do: 'addStore', az: 'az-1' },

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 /** A story in which every stage between apply and the downstream cluster is slow enough for races to happen. */
@@ -16,16 +16,16 @@ export const busyChangefeedStory = defineStory({
     changefeeds: [{ id: 'cf-1', atUs: 1_200 * US_PER_MS, startKey: '', endKey: '', spans: 2 }],
   },
   config: {
-    ...NO_SAFE_INTERVAL_CONFIG,
-    store: { ...NO_SAFE_INTERVAL_CONFIG.store, applyBatchUs: 6 * US_PER_MS },
+    ...CONFIG_WITHOUT_SAFE_INTERVAL,
+    store: { ...CONFIG_WITHOUT_SAFE_INTERVAL.store, applyBatchUs: 6 * US_PER_MS },
     cdc: {
-      ...NO_SAFE_INTERVAL_CONFIG.cdc,
+      ...CONFIG_WITHOUT_SAFE_INTERVAL.cdc,
       minTsIntervalUs: 40 * US_PER_MS,
       endpointTaskUs: 2 * US_PER_MS,
       scanConcurrency: 1,
       scanBytesPerS: 12_000,
     },
-    ticdc: { ...NO_SAFE_INTERVAL_CONFIG.ticdc, sinkTickUs: 100 * US_PER_MS },
+    ticdc: { ...CONFIG_WITHOUT_SAFE_INTERVAL.ticdc, sinkTickUs: 100 * US_PER_MS },
   },
   workload: [mixedTraffic()],
   beats: [

@@ -13,7 +13,7 @@ export const CDC_CLUSTER: Partial<ClusterSpec> = {
 };
 
 /** Fast timers without the safe interval, so that captures do not mask a store's timestamp errors (migration#196). */
-export const NO_SAFE_INTERVAL_CONFIG = {
+export const CONFIG_WITHOUT_SAFE_INTERVAL = {
   ...FAST_TIMERS_CONFIG,
   ticdc: { ...FAST_TIMERS_CONFIG.ticdc, safeIntervalUs: 0 },
 };

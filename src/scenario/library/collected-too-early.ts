@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 export const gcTooEarlyStory = defineStory({
@@ -14,10 +14,10 @@ export const gcTooEarlyStory = defineStory({
   cluster: CDC_CLUSTER,
   /** Real clusters keep versions for ten minutes. This story keeps them for two seconds, and every server checks twice a second. */
   config: {
-    ...NO_SAFE_INTERVAL_CONFIG,
-    pd: { ...NO_SAFE_INTERVAL_CONFIG.pd, gcLifeTimeUs: 2 * US_PER_S, gcRunIntervalUs: 500 * US_PER_MS },
-    store: { ...NO_SAFE_INTERVAL_CONFIG.store, gcPollUs: 500 * US_PER_MS },
-    ticdc: { ...NO_SAFE_INTERVAL_CONFIG.ticdc, gcUpdateUs: 500 * US_PER_MS },
+    ...CONFIG_WITHOUT_SAFE_INTERVAL,
+    pd: { ...CONFIG_WITHOUT_SAFE_INTERVAL.pd, gcLifeTimeUs: 2 * US_PER_S, gcRunIntervalUs: 500 * US_PER_MS },
+    store: { ...CONFIG_WITHOUT_SAFE_INTERVAL.store, gcPollUs: 500 * US_PER_MS },
+    ticdc: { ...CONFIG_WITHOUT_SAFE_INTERVAL.ticdc, gcUpdateUs: 500 * US_PER_MS },
   },
   workload: [mixedTraffic({ endAtUs: 5 * US_PER_S, thinkUs: 60 * US_PER_MS })],
   commands: [

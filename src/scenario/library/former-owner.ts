@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 export const formerOwnerStory = defineStory({
@@ -15,7 +15,7 @@ export const formerOwnerStory = defineStory({
     captures: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }],
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 3 }],
   },
-  config: NO_SAFE_INTERVAL_CONFIG,
+  config: CONFIG_WITHOUT_SAFE_INTERVAL,
   workload: [mixedTraffic({ endAtUs: 10 * US_PER_S, thinkUs: 80_000 })],
   commands: [
     // Capture B campaigns last, so that the next owner is capture C.

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 /** The story of a capture that dies with rows that it has received but not yet written. */
@@ -17,8 +17,8 @@ export const unsentRowsCrashStory = defineStory({
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 2 }],
   },
   config: {
-    ...NO_SAFE_INTERVAL_CONFIG,
-    client: { ...NO_SAFE_INTERVAL_CONFIG.client, rpcTimeoutUs: 5 * US_PER_S },
+    ...CONFIG_WITHOUT_SAFE_INTERVAL,
+    client: { ...CONFIG_WITHOUT_SAFE_INTERVAL.client, rpcTimeoutUs: 5 * US_PER_S },
   },
   // Most keys are written only once or twice, so that a later write does not hide a lost change.
   workload: [mixedTraffic({ keys: 400, endAtUs: 5 * US_PER_S })],

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 export const lateChangefeedStory = defineStory({
@@ -17,8 +17,8 @@ export const lateChangefeedStory = defineStory({
   },
   // One scan at a time, and each takes about a second: long enough for many writes to the Region that waits for its turn.
   config: {
-    ...NO_SAFE_INTERVAL_CONFIG,
-    cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, scanConcurrency: 1, scanBytesPerS: 2_500 },
+    ...CONFIG_WITHOUT_SAFE_INTERVAL,
+    cdc: { ...CONFIG_WITHOUT_SAFE_INTERVAL.cdc, scanConcurrency: 1, scanBytesPerS: 2_500 },
   },
   workload: [mixedTraffic({ endAtUs: 5 * US_PER_S })],
   commands: [

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 export const lateOwnerStatusStory = defineStory({
@@ -11,7 +11,7 @@ export const lateOwnerStatusStory = defineStory({
     'Without the guard, the checkpoint goes backwards.',
   seed: 12,
   cluster: { ...CDC_CLUSTER, captures: [{ az: 'az-1' }, { az: 'az-2' }] },
-  config: NO_SAFE_INTERVAL_CONFIG,
+  config: CONFIG_WITHOUT_SAFE_INTERVAL,
   workload: [mixedTraffic({ endAtUs: 10 * US_PER_S, thinkUs: 80 * US_PER_MS })],
   commands: [
     {

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 /** The story of a loss that was reproduced on TiKV 8.5.5: docs/protocols/known-bugs.md#a-slow-merge-loses-changes. */
@@ -18,7 +18,7 @@ export const mergeResolvedTsStory = defineStory({
     splitKeys: ['m'],
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: 'm', spans: 1 }],
   },
-  config: NO_SAFE_INTERVAL_CONFIG,
+  config: CONFIG_WITHOUT_SAFE_INTERVAL,
   rules: { off: [], on: ['R-RTS-HONOUR-DISCARD'] },
   commands: [
     {

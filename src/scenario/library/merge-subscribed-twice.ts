@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 /** The story of why a capture locks a key range before it subscribes to it. */
@@ -11,7 +11,10 @@ export const mergeSubscribedTwiceStory = defineStory({
     'subscribe (R-RANGE-LOCK). Without it, a second, slower scan sends old values for keys whose newer values have already been sent.',
   seed: 4,
   cluster: { ...CDC_CLUSTER, splitKeys: ['m'] },
-  config: { ...NO_SAFE_INTERVAL_CONFIG, cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, scanBytesPerS: 8_000 } },
+  config: {
+    ...CONFIG_WITHOUT_SAFE_INTERVAL,
+    cdc: { ...CONFIG_WITHOUT_SAFE_INTERVAL.cdc, scanBytesPerS: 8_000 },
+  },
   workload: [mixedTraffic({ endAtUs: 8 * US_PER_S, keys: 24, deletePercent: 0 })],
   commands: [{ at: 2_500 * US_PER_MS, do: 'mergeRegion', region: 1, target: 2 }],
   beats: [

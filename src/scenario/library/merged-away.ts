@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 /** The story of tikv#7356: a capture subscribes to a Region that is about to be merged away. */
@@ -12,8 +12,8 @@ export const mergedAwayStory = defineStory({
   seed: 9,
   cluster: { ...CDC_CLUSTER, splitKeys: ['m'] },
   config: {
-    ...NO_SAFE_INTERVAL_CONFIG,
-    store: { ...NO_SAFE_INTERVAL_CONFIG.store, regionHeartbeatUs: 300 * US_PER_MS },
+    ...CONFIG_WITHOUT_SAFE_INTERVAL,
+    store: { ...CONFIG_WITHOUT_SAFE_INTERVAL.store, regionHeartbeatUs: 300 * US_PER_MS },
   },
   workload: [mixedTraffic({ endAtUs: 12 * US_PER_S, keys: 24, thinkUs: 60 * US_PER_MS })],
   commands: [

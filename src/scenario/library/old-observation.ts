@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
-import { NO_SAFE_INTERVAL_CONFIG, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, mixedTraffic } from './cdc-cluster.ts';
 import { FOUR_ZONES, defineStory } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
@@ -17,7 +17,10 @@ export const staleObserveIdStory = defineStory({
   cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES },
   // The zones are far enough apart that a quorum takes noticeable time, so the transactions commit after the old CDC subscription has ended
   // and before the new one begins.
-  config: { ...NO_SAFE_INTERVAL_CONFIG, net: { ...NO_SAFE_INTERVAL_CONFIG.net, crossAzUs: 20 * US_PER_MS } },
+  config: {
+    ...CONFIG_WITHOUT_SAFE_INTERVAL,
+    net: { ...CONFIG_WITHOUT_SAFE_INTERVAL.net, crossAzUs: 20 * US_PER_MS },
+  },
   workload: [
     mixedTraffic({ threads: 2, startAtUs: 1 * US_PER_S, endAtUs: 12 * US_PER_S, thinkUs: 200 * US_PER_MS }),
     {

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 /** The story of migration#194: one batch writes the same key twice. */
@@ -10,7 +10,7 @@ export const duplicateKeyBatchStory = defineStory({
     'All pairs of a batch share one timestamp. If a batch names a key twice, the store keeps the later value. The capture receives both, so its sorter must ' +
     'keep equal timestamps in arrival order (R-STABLE-TIE). An unstable heap swaps them, and the downstream cluster keeps the wrong value.',
   cluster: CDC_CLUSTER,
-  config: NO_SAFE_INTERVAL_CONFIG,
+  config: CONFIG_WITHOUT_SAFE_INTERVAL,
   workload: [mixedTraffic({ thinkUs: 200 * US_PER_MS, endAtUs: 4 * US_PER_S })],
   commands: [
     { at: 2 * US_PER_S, do: 'batchPut', pairs: 'a=one,b=one,c=one' },

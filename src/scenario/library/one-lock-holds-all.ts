@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 export const oneLockHoldsAllStory = defineStory({
@@ -10,7 +10,7 @@ export const oneLockHoldsAllStory = defineStory({
     'leadership. The lock remains, so the resolved ts of the unrelated Region 1 stands still. Real TiKV behaves the same way.',
   seed: 12,
   cluster: { ...CDC_CLUSTER, splitKeys: ['g', 'm', 's'] },
-  config: NO_SAFE_INTERVAL_CONFIG,
+  config: CONFIG_WITHOUT_SAFE_INTERVAL,
   commands: [
     {
       at: 2 * US_PER_S,

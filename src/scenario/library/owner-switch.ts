@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 /** The story of tiflow#6550: the owner changes while a span is being moved. */
@@ -16,8 +16,8 @@ export const ownerSwitchStory = defineStory({
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 3 }],
   },
   config: {
-    ...NO_SAFE_INTERVAL_CONFIG,
-    client: { ...NO_SAFE_INTERVAL_CONFIG.client, rpcTimeoutUs: 5 * US_PER_S },
+    ...CONFIG_WITHOUT_SAFE_INTERVAL,
+    client: { ...CONFIG_WITHOUT_SAFE_INTERVAL.client, rpcTimeoutUs: 5 * US_PER_S },
   },
   workload: [mixedTraffic({ endAtUs: 8 * US_PER_S })],
   commands: [

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 /** The introductory story for readers who have never heard of a resolved ts. */
@@ -10,7 +10,7 @@ export const resolvedTsStory = defineStory({
     'Why a Region cannot claim to be complete up to now, what its resolved ts promises instead, and why one slow Region holds back the whole changefeed.',
   seed: 5,
   cluster: { ...CDC_CLUSTER, splitKeys: ['h', 'q'] },
-  config: NO_SAFE_INTERVAL_CONFIG,
+  config: CONFIG_WITHOUT_SAFE_INTERVAL,
   workload: [
     // Use many slow threads, so that while some wait for Region 2, the others keep writing.
     mixedTraffic({ threads: 24, endAtUs: 11 * US_PER_S, thinkUs: 1_200 * US_PER_MS, deletePercent: 0 }),

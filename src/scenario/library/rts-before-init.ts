@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 /** The story of tikv#12156: a resolved ts must not be sent before the incremental scan is complete. */
@@ -16,7 +16,10 @@ export const resolvedTsBeforeInitStory = defineStory({
     captures: [{ az: 'az-1' }, { az: 'az-2' }],
     changefeeds: [{ id: 'cf-1', atUs: 2 * US_PER_S, startKey: '', endKey: '', spans: 1 }],
   },
-  config: { ...NO_SAFE_INTERVAL_CONFIG, cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, scanBytesPerS: 1_500 } },
+  config: {
+    ...CONFIG_WITHOUT_SAFE_INTERVAL,
+    cdc: { ...CONFIG_WITHOUT_SAFE_INTERVAL.cdc, scanBytesPerS: 1_500 },
+  },
   workload: [mixedTraffic({ endAtUs: 1_500 * US_PER_MS, thinkUs: 60 * US_PER_MS })],
   commands: [{ at: 2_900 * US_PER_MS, do: 'kill', process: 'capture-a' }],
   beats: [

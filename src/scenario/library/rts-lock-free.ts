@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand } from '../document/document.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 const STALLED_US = 2 * US_PER_S;
@@ -32,7 +32,7 @@ export const resolvedTsLockFreeStory = defineStory({
     splitKeys: ['g', 'm', 's'],
     regions: [ledBy(1), ledBy(1), ledBy(2), ledBy(2)],
   },
-  config: NO_SAFE_INTERVAL_CONFIG,
+  config: CONFIG_WITHOUT_SAFE_INTERVAL,
   commands: [
     ...stuckWrite(1, 2, 'h'),
     ...stuckWrite(2, 4, 'x'),

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 /** The story of tikv#17248: a Region is split during an incremental scan. */
@@ -14,7 +14,10 @@ export const scanMeetsSplitStory = defineStory({
     ...CDC_CLUSTER,
     changefeeds: [{ id: 'cf-1', atUs: 2 * US_PER_S, startKey: '', endKey: '', spans: 1 }],
   },
-  config: { ...NO_SAFE_INTERVAL_CONFIG, cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, scanBytesPerS: 5_000 } },
+  config: {
+    ...CONFIG_WITHOUT_SAFE_INTERVAL,
+    cdc: { ...CONFIG_WITHOUT_SAFE_INTERVAL.cdc, scanBytesPerS: 5_000 },
+  },
   // Pause the writes around the split. A write that follows the split in the Raft log is refused, and that would end the subscription by
   // itself.
   workload: [

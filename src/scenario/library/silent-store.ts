@@ -1,5 +1,5 @@
 import { US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory, withProductionKeepalive } from './story.ts';
 
 /** The story of tikv#15567: one silent store must not delay the resolved ts. */
@@ -12,8 +12,8 @@ export const silentStoreStory = defineStory({
   seed: 6,
   cluster: CDC_CLUSTER,
   config: withProductionKeepalive({
-    ...NO_SAFE_INTERVAL_CONFIG,
-    cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, checkLeaderTimeoutUs: 5 * US_PER_S },
+    ...CONFIG_WITHOUT_SAFE_INTERVAL,
+    cdc: { ...CONFIG_WITHOUT_SAFE_INTERVAL.cdc, checkLeaderTimeoutUs: 5 * US_PER_S },
   }),
   workload: [mixedTraffic({ endAtUs: 12 * US_PER_S })],
   commands: [{ at: 2 * US_PER_S, do: 'pause', process: 'store-3' }],

@@ -1,5 +1,5 @@
 import { US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 /** The story of tikv#10135: the memory quota of event feeds. */
@@ -13,9 +13,9 @@ export const slowCaptureStory = defineStory({
   seed: 10,
   cluster: CDC_CLUSTER,
   config: {
-    ...NO_SAFE_INTERVAL_CONFIG,
-    cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, sinkMemoryQuotaBytes: 6_000, streamWindowBytes: 2_000 },
-    net: { ...NO_SAFE_INTERVAL_CONFIG.net, keepaliveTimeoutUs: 5 * US_PER_S },
+    ...CONFIG_WITHOUT_SAFE_INTERVAL,
+    cdc: { ...CONFIG_WITHOUT_SAFE_INTERVAL.cdc, sinkMemoryQuotaBytes: 6_000, streamWindowBytes: 2_000 },
+    net: { ...CONFIG_WITHOUT_SAFE_INTERVAL.net, keepaliveTimeoutUs: 5 * US_PER_S },
   },
   // During the capture's two-second pause, the threads write three times as much as the memory quota holds.
   workload: [mixedTraffic({ threads: 6, endAtUs: 6 * US_PER_S })],

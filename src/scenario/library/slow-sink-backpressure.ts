@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 /** The story of tiflow#4055: where rows queue up when a target is slow, and why none of them may wait for a resolved ts. */
@@ -21,9 +21,9 @@ export const slowSinkBackpressureStory = defineStory({
     ],
   },
   config: {
-    ...NO_SAFE_INTERVAL_CONFIG,
-    cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, sinkMemoryQuotaBytes: 6_000, streamWindowBytes: 2_000 },
-    ticdc: { ...NO_SAFE_INTERVAL_CONFIG.ticdc, memoryQuotaBytes: 2_000 },
+    ...CONFIG_WITHOUT_SAFE_INTERVAL,
+    cdc: { ...CONFIG_WITHOUT_SAFE_INTERVAL.cdc, sinkMemoryQuotaBytes: 6_000, streamWindowBytes: 2_000 },
+    ticdc: { ...CONFIG_WITHOUT_SAFE_INTERVAL.ticdc, memoryQuotaBytes: 2_000 },
   },
   workload: [mixedTraffic({ threads: 6, endAtUs: 8 * US_PER_S })],
   commands: [

@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 /** Split keys for thirteen Regions of raw keys, followed by those of the accounts, which get nearly all writes. */
@@ -26,8 +26,8 @@ export const spanHotKeyStory = defineStory({
     ],
   },
   config: {
-    ...NO_SAFE_INTERVAL_CONFIG,
-    store: { ...NO_SAFE_INTERVAL_CONFIG.store, regionHeartbeatUs: 500 * US_PER_MS },
+    ...CONFIG_WITHOUT_SAFE_INTERVAL,
+    store: { ...CONFIG_WITHOUT_SAFE_INTERVAL.store, regionHeartbeatUs: 500 * US_PER_MS },
   },
   workload: [
     mixedTraffic({ threads: 1, thinkUs: 250 * US_PER_MS, endAtUs: 15 * US_PER_S }),

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 export const splitBehindLeaderStory = defineStory({
@@ -10,7 +10,7 @@ export const splitBehindLeaderStory = defineStory({
     ' leader still claims the whole range. CheckLeader compares epochs, so no follower confirms the old leader until it has applied the split.',
   seed: 0,
   cluster: CDC_CLUSTER,
-  config: NO_SAFE_INTERVAL_CONFIG,
+  config: CONFIG_WITHOUT_SAFE_INTERVAL,
   commands: [
     { at: 1_500 * US_PER_MS, do: 'put', key: 't', value: 'before' },
     {

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 /** The story of tikv#7390: a stale leader must not publish a resolved ts. */
@@ -13,9 +13,9 @@ export const staleLeaderStory = defineStory({
   seed: 2,
   cluster: CDC_CLUSTER,
   config: {
-    ...NO_SAFE_INTERVAL_CONFIG,
-    raft: { ...NO_SAFE_INTERVAL_CONFIG.raft, checkQuorum: false },
-    causalTs: { ...NO_SAFE_INTERVAL_CONFIG.causalTs, allocAheadUs: 100 * US_PER_MS },
+    ...CONFIG_WITHOUT_SAFE_INTERVAL,
+    raft: { ...CONFIG_WITHOUT_SAFE_INTERVAL.raft, checkQuorum: false },
+    causalTs: { ...CONFIG_WITHOUT_SAFE_INTERVAL.causalTs, allocAheadUs: 100 * US_PER_MS },
   },
   workload: [mixedTraffic({ endAtUs: 8 * US_PER_S })],
   commands: [

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 /** The story of tikv#19768, which is still open: writes commit, but the resolved ts is stuck. */
@@ -12,7 +12,7 @@ export const stuckQuorumStory = defineStory({
     'shows it. Transferring the leadership to store 3 fixes it.',
   seed: 11,
   cluster: { ...CDC_CLUSTER, stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-1' }] },
-  config: NO_SAFE_INTERVAL_CONFIG,
+  config: CONFIG_WITHOUT_SAFE_INTERVAL,
   workload: [mixedTraffic({ endAtUs: 11 * US_PER_S, thinkUs: 80 * US_PER_MS })],
   commands: [
     {

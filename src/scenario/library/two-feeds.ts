@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory } from './story.ts';
 
 /** The story of tikv#12262: two changefeeds subscribe to one Region, and one of them stops. */
@@ -17,7 +17,10 @@ export const twoChangefeedsStory = defineStory({
       { id: 'cf-2', atUs: 1_500 * US_PER_MS, startKey: '', endKey: '', spans: 1 },
     ],
   },
-  config: { ...NO_SAFE_INTERVAL_CONFIG, cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, scanBytesPerS: 6_000 } },
+  config: {
+    ...CONFIG_WITHOUT_SAFE_INTERVAL,
+    cdc: { ...CONFIG_WITHOUT_SAFE_INTERVAL.cdc, scanBytesPerS: 6_000 },
+  },
   workload: [mixedTraffic({ endAtUs: 6 * US_PER_S })],
   commands: [{ at: 3_400 * US_PER_MS, do: 'pauseChangefeed', changefeed: 'cf-2' }],
   beats: [

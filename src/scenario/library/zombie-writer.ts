@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { NO_SAFE_INTERVAL_CONFIG, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
+import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
 import { defineStory, withProductionKeepalive } from './story.ts';
 
 /** The story of tiflow#9440: a capture keeps writing after its lease has expired. */
@@ -16,8 +16,8 @@ export const zombieWriterStory = defineStory({
   // Resolved timestamps are rare, so many rows are sorted at once and leave in many batches. When the capture pauses, it still holds most
   // of them.
   config: withProductionKeepalive({
-    ...NO_SAFE_INTERVAL_CONFIG,
-    cdc: { ...NO_SAFE_INTERVAL_CONFIG.cdc, minTsIntervalUs: 800 * US_PER_MS },
+    ...CONFIG_WITHOUT_SAFE_INTERVAL,
+    cdc: { ...CONFIG_WITHOUT_SAFE_INTERVAL.cdc, minTsIntervalUs: 800 * US_PER_MS },
   }),
   rules: { off: [], on: ['R-FENCE'] },
   workload: [mixedTraffic({ endAtUs: 8 * US_PER_S, keys: 16 })],

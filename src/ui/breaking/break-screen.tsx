@@ -16,7 +16,7 @@ import { cssScaleUnitStyle, useDisplayMode } from '../widgets/use-display-mode.t
 import './breaking.css';
 import { BROWSER_PAGE_ENVIRONMENT } from '../state/page-environment.ts';
 import { RunsWithAndWithoutRule } from './both-runs.tsx';
-import { LeaveButton, NextButton } from './foot-buttons.tsx';
+import { BackToRunButton, NextButton } from './foot-buttons.tsx';
 import {
   currentScenarioIfForRule,
   useBrokenRuleResult,
@@ -102,7 +102,7 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
             {story !== null && <TimersLabel scenario={story} />}
           </p>
           <span className="story-offers">
-            <LeaveButton rule={given} />
+            <BackToRunButton rule={given} />
             {halves !== null && (
               <button type="button" className="btn" onClick={again}>
                 {say.breaking.again}

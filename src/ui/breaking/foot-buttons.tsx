@@ -22,7 +22,7 @@ function openBug({ screen, embed, scenario }: UiState): RealBug | null {
  * The button that leads from a broken rule's screen back to the run. If the story is about a real bug and the user has not changed it, the
  * button plays the story with the fix instead.
  */
-export function LeaveButton({ rule }: { rule: RuleSpec | null }) {
+export function BackToRunButton({ rule }: { rule: RuleSpec | null }) {
   const { store } = usePage();
   const { bug, scenario, commands, ruleLeft } = useUi((state) => ({
     bug: openBug(state),

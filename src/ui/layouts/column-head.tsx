@@ -7,7 +7,7 @@ import { scenarioWithLoad } from '../../scenario/layouts/runs.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { Menu, MenuItem, MenuSeparator } from '../widgets/menu.tsx';
-import { layoutRunProgress } from './columns.ts';
+import { countFinishedRunsOfColumn } from './columns.ts';
 import type { LayoutColumn } from './columns.ts';
 import { ClusterLayoutMap } from './layout-map.tsx';
 import { layoutTitle } from './text.ts';
@@ -27,7 +27,7 @@ interface HeadProps {
 
 /** The head of a layout's column: the layout's name and map, with the menu that changes it. */
 export function ColumnHead({ column, lost, children, ...props }: HeadProps) {
-  const { done, all } = layoutRunProgress(column);
+  const { done, all } = countFinishedRunsOfColumn(column);
   const words = say.layouts;
   return (
     <div className="layouts-head">

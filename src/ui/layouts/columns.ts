@@ -67,7 +67,10 @@ export function useLayoutColumns({ of, load }: LayoutsRequest): readonly LayoutC
 }
 
 /** Returns how many of a column's runs have finished, and how many it has in all. */
-export function layoutRunProgress({ layout, known, problem }: LayoutColumn): { done: number; all: number } {
+export function countFinishedRunsOfColumn({ layout, known, problem }: LayoutColumn): {
+  done: number;
+  all: number;
+} {
   if (problem !== null) return { done: 0, all: 0 };
   const runs = layoutRunIds(layout);
   return {

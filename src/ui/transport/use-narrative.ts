@@ -11,7 +11,7 @@ import { useFontLoads } from '../widgets/canvas-layer.tsx';
  * Returns the page's state for rendering text and DOM. Fields such as `journal` and `experiment` change twenty times a second, so during
  * playback they are read only when the moment that React shows has changed.
  */
-export function useShownState(): UiState {
+export function useThrottledUiState(): UiState {
   const { store } = usePage();
   const fontLoads = useFontLoads();
   const changes = useUi((state) => [

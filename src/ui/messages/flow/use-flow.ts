@@ -10,7 +10,7 @@ import type { CommandEpisode } from '../../narration/episode.ts';
 import { areCommitsDurable } from '../../narration/write-steps.ts';
 import { usePage } from '../../state/context.ts';
 import type { UiState } from '../../state/store.ts';
-import { useShownState } from '../../transport/use-narrative.ts';
+import { useThrottledUiState } from '../../transport/use-narrative.ts';
 import { isFlowWorthDrawing, describeLastAction } from './action.ts';
 import type { DescribedAction } from './action.ts';
 
@@ -43,7 +43,7 @@ interface Question<T> {
  * stays.
  */
 export function useLastActionFlow(): FlowState {
-  const state = useShownState();
+  const state = useThrottledUiState();
   const { scenario, frame, marks, cursor: now, ownWrite, commands } = state;
   const { episode, experiment, isAsking } = useEpisode(state);
   const action =
