@@ -18,7 +18,7 @@ const NEXT = '99.0.0';
 
 const NEXT_CHANGES: Readonly<Record<string, readonly [RegExp, string]>> = {
   'model/release.ts': [/const RELEASE_NAME = .*/, `const RELEASE_NAME = '${NEXT}';`],
-  'model/settings/net.ts': [/crossAzUs: time\(\d+/, 'crossAzUs: time(900'],
+  'model/settings/net.ts': [/(?<=crossAzUs: \w+\()\d+/, '900'],
   'strings/en/story.ts': [/`killed \$/, '`shot down $'],
   'recorded/three-zones.txn.json': [/"writeMs":[\d.]+/g, '"writeMs":77'],
 };
