@@ -11,7 +11,7 @@ import { marksZh } from './marks.ts';
 import { operatorsZh } from './operators.ts';
 import { outcomeZh } from './outcome.ts';
 import { refusalsZh } from './refusals.ts';
-import { pdIdleReasonsZh } from './rests.ts';
+import { pdIdleReasonsZh } from './pd-idle.ts';
 import { serversZh } from './servers.ts';
 import { toolsZh } from './tools.ts';
 import { captureZh } from './violations/capture.ts';
