@@ -68,6 +68,11 @@ describe('a bad document gets one line naming the path and what was expected', (
     ['no id', { v: 1 }, 'id: required, but missing'],
     ['a misspelt field', { ...minimal, sed: 3 }, 'sed: there is no such field (did you mean seed'],
     [
+      'a field that only another action has',
+      { ...minimal, commands: [{ at: 0, do: 'loseDisk', store: 1, stores: [1] }] },
+      'commands[0].stores: there is no such field (did you mean store?)',
+    ],
+    [
       'a misspelt field that has no default',
       { ...minimal, cluster: { changefeeds: [{ id: 'cf', splitKey: [] }] } },
       'cluster.changefeeds[0].splitKey: there is no such field (did you mean splitKeys?)',

@@ -8,6 +8,7 @@ import { sortCommands } from './commands.ts';
 import type { ScenarioDoc } from './document.ts';
 import { withDependentDefaults } from './dependent-defaults.ts';
 import { placeDefaultsInZones } from './default-zones.ts';
+import { fieldsIn, type Shape, unwrap } from './schema-fields.ts';
 import { formatIssue } from './schema-parts.ts';
 import { SCENARIO_SCHEMA } from './schema.ts';
 import { dropSecrets } from './secrets.ts';
@@ -31,8 +32,7 @@ export function parseScenario(json: unknown): ParsedScenario {
   const parsed = v.safeParse(SCENARIO_SCHEMA, upgraded.value, { abortEarly: true });
   if (!parsed.success) {
     const [issue] = parsed.issues;
-    const parent = (issue.path ?? []).slice(0, -1).map(({ key }) => String(key));
-    return fail(formatIssue(issue, 'scenario', fieldNamesAt(SCENARIO_SCHEMA, parent)));
+    return fail(formatIssue(issue, 'scenario', fieldNamesAt(issue.path ?? [])));
   }
   const { $schema: _, ...fields } = parsed.output;
   const cluster = placeDefaultsInZones(parsed.output.cluster, upgraded.value['cluster']);
@@ -66,21 +66,13 @@ export function parseScenarioText(source: string, json: string): ParsedScenario 
   return parsed.ok ? parsed : fail(`${source}: ${parsed.error}`);
 }
 
-/** Returns the names of the fields that `schema` allows in the object at `path`, for "did you mean". */
-function fieldNamesAt(schema: v.GenericSchema & NestedSchemas, path: readonly string[]): string[] {
-  const { entries = {}, options, wrapped, item } = schema;
-  if (wrapped !== undefined) return fieldNamesAt(wrapped, path);
-  if (options !== undefined) return [...new Set(options.flatMap((option) => fieldNamesAt(option, path)))];
-  const [key, ...rest] = path;
-  if (key === undefined) return Object.keys(entries);
-  const inner = item ?? entries[key];
-  return inner === undefined ? [] : fieldNamesAt(inner, rest);
-}
-
-/** The fields in which valibot's objects, unions, optionals and arrays hold other schemas. */
-interface NestedSchemas {
-  readonly entries?: v.ObjectEntries;
-  readonly options?: readonly v.GenericSchema[];
-  readonly wrapped?: v.GenericSchema;
-  readonly item?: v.GenericSchema;
+/** Returns the names that the schema allows in place of the last step of an issue's path, for "did you mean". */
+function fieldNamesAt(path: readonly v.IssuePathItem[]): string[] {
+  let shape: Shape | undefined = SCENARIO_SCHEMA;
+  let fields: ReadonlyMap<string, Shape> = new Map();
+  for (const step of path) {
+    fields = step.type === 'object' ? fieldsIn(shape, step.input) : new Map();
+    shape = fields.get(String(step.key)) ?? unwrap(shape)?.item;
+  }
+  return [...fields.keys()];
 }

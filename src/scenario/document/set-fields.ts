@@ -7,24 +7,13 @@ import type { ScenarioDoc } from './document.ts';
 import { didYouMean } from '../nearest-spelling.ts';
 import { parseEditedScenario } from './parse.ts';
 import { pathText } from './path-text.ts';
+import { fieldsIn, type Shape, unwrap } from './schema-fields.ts';
 import { SCENARIO_SCHEMA } from './schema.ts';
 import type { Json } from './omit-defaults.ts';
 import { cloneAsJson } from './omit-defaults.ts';
 
 type Mutable = null | boolean | number | string | Mutable[] | MutableObject;
 type MutableObject = { [name: string]: Mutable };
-
-/** The parts of a Valibot schema that are needed to follow a field path. */
-interface Shape {
-  readonly type: string;
-  readonly wrapped?: Shape;
-  readonly entries?: Readonly<Record<string, Shape>>;
-  readonly item?: Shape;
-  readonly value?: Shape;
-  readonly options?: readonly Shape[];
-  readonly key?: unknown;
-  readonly literal?: unknown;
-}
 
 /**
  * Sets fields of a scenario in order: `config.raft.tickUs=300ms`, `workload.0.threads=400`. A field name applied to a list means its first
@@ -62,7 +51,7 @@ function assignAt(root: MutableObject, steps: readonly string[], text: string): 
       const first: Mutable | undefined = parent[0];
       if (first === undefined) return `${pathText(path)}: this scenario has none, so ${step} cannot be set`;
       parent = first;
-      shape = inner(shape)?.item;
+      shape = unwrap(shape)?.item;
       path.push(0);
     }
     if (Array.isArray(parent)) {
@@ -72,7 +61,7 @@ function assignAt(root: MutableObject, steps: readonly string[], text: string): 
         return `${pathText(path)}: expected an index below ${parent.length}, got ${step}`;
       if (last) parent[index] = readValue(text, item, step);
       else parent = item;
-      shape = inner(shape)?.item;
+      shape = unwrap(shape)?.item;
       path.push(index);
       continue;
     }
@@ -112,29 +101,14 @@ function stepsOf(path: string): string[] {
   return limit === undefined ? path.replaceAll(/\[(\d+)\]/g, '.$1').split('.') : ['limits', limit];
 }
 
-function inner(shape: Shape | undefined): Shape | undefined {
-  return shape?.wrapped === undefined ? shape : inner(shape.wrapped);
-}
-
 /** Returns the schema of a record's entry; undefined if `shape` is not a record. A record takes any name, which the validator checks later. */
 function entryShape(shape: Shape | undefined, name: string): Shape | undefined {
-  return /^[a-z]\w*$/.test(name) && !(name in Object.prototype) ? inner(shape)?.value : undefined;
-}
-
-/** Returns the fields that the schema allows in the object `value`, whether it has them or not. */
-function fieldsIn(wrapped: Shape | undefined, value: MutableObject): ReadonlyMap<string, Shape> {
-  const shape = inner(wrapped);
-  const tag = shape?.type === 'variant' ? String(shape.key) : null;
-  const options = shape?.options?.filter(
-    ({ entries }) => tag === null || entries?.[tag]?.literal === value[tag],
-  );
-  const fields = (options ?? [shape]).flatMap((each) => Object.entries(each?.entries ?? {}));
-  return new Map(fields.filter(([name]) => name !== '$schema'));
+  return /^[a-z]\w*$/.test(name) && !(name in Object.prototype) ? unwrap(shape)?.value : undefined;
 }
 
 /** Returns the initial value for a field that the document lacks: an empty list, an empty object, or null. */
 function emptyOf(shape: Shape | undefined): Mutable {
-  const { item, entries, value } = inner(shape) ?? {};
+  const { item, entries, value } = unwrap(shape) ?? {};
   if (item !== undefined) return [];
   return entries === undefined && value === undefined ? null : {};
 }

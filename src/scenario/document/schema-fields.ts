@@ -1,0 +1,30 @@
+/** The parts of a Valibot schema that are needed to follow a field path. */
+export interface Shape {
+  readonly type: string;
+  readonly wrapped?: Shape;
+  readonly entries?: Readonly<Record<string, Shape>>;
+  readonly item?: Shape;
+  readonly value?: Shape;
+  readonly options?: readonly Shape[];
+  readonly key?: unknown;
+  readonly literal?: unknown;
+}
+
+/** Returns the schema inside any optional or nullable wrappers. */
+export function unwrap(shape: Shape | undefined): Shape | undefined {
+  return shape?.wrapped === undefined ? shape : unwrap(shape.wrapped);
+}
+
+/** Returns the fields that the schema allows in the object `value`, whether it has them or not. */
+export function fieldsIn(
+  wrapped: Shape | undefined,
+  value: Readonly<Record<string, unknown>>,
+): ReadonlyMap<string, Shape> {
+  const shape = unwrap(wrapped);
+  const tag = shape?.type === 'variant' ? String(shape.key) : null;
+  const options = shape?.options?.filter(
+    ({ entries }) => tag === null || entries?.[tag]?.literal === value[tag],
+  );
+  const fields = (options ?? [shape]).flatMap((each) => Object.entries(each?.entries ?? {}));
+  return new Map(fields.filter(([name]) => name !== '$schema'));
+}
