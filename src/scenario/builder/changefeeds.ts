@@ -1,8 +1,7 @@
 import { must } from '../../base/assert.ts';
-import { REDO_DEFAULTS } from '../../model/recovery.ts';
 import { DEFAULT_SINK, parseSinkUri, type SinkKind, writesToTikv } from '../../model/sink-uri.ts';
 import { filterAccepts } from '../../model/table-filter.ts';
-import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { FAST_REDO_LOG, FAST_SYNCPOINTS } from '../document/baselines.ts';
 import { DEFAULT_CHANGEFEED } from '../document/defaults.ts';
 import type { ChangefeedSpec, ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
@@ -15,10 +14,7 @@ import { replaceCommands } from './renaming.ts';
 export const CHANGEFEED_TARGETS = ['tikv', 'kafka', 's3', 'mysql'] as const satisfies readonly SinkKind[];
 export type ChangefeedTargetKind = (typeof CHANGEFEED_TARGETS)[number];
 
-/** The redo log settings that the scenario editor gives a changefeed. They are faster than a real system's, to suit fast timers. */
-const REDO_LOG = { ...REDO_DEFAULTS, flushUs: 500 * US_PER_MS, metaFlushUs: 100 * US_PER_MS };
 const ALL_TABLES = 'bank.*';
-const SYNCPOINT_EVERY_US = 2 * US_PER_S;
 const NO_SYNCPOINTS = {
   syncpointIntervalUs: undefined,
   syncpointAlign: undefined,
@@ -120,7 +116,7 @@ export function setRedo(scenario: ScenarioDoc, id: string, isOn: boolean): EditR
     // A run has only one downstream that can be recovered: the downstream cluster if there is one, otherwise a database.
     const isRecovered = sinkKindOf(changefeed) === (scenario.cluster.recovery === null ? 'mysql' : 'tikv');
     if (!isRecovered || changefeed.bdrMode === true) return 'needs-database';
-    return writesOnlyRows(scenario) ? { ...changefeed, redo: REDO_LOG } : 'needs-tables';
+    return writesOnlyRows(scenario) ? { ...changefeed, ...FAST_REDO_LOG } : 'needs-tables';
   });
 }
 
@@ -128,9 +124,7 @@ export function setSyncpoints(scenario: ScenarioDoc, id: string, isOn: boolean):
   return withChangefeed(scenario, id, (changefeed) => {
     if (!isOn) return withFieldChanges(changefeed, NO_SYNCPOINTS);
     if (sinkKindOf(changefeed) !== 'tikv' || changefeed.bdrMode === true) return 'needs-second-cluster';
-    return writesOnlyRows(scenario)
-      ? { ...changefeed, syncpointIntervalUs: SYNCPOINT_EVERY_US }
-      : 'needs-tables';
+    return writesOnlyRows(scenario) ? { ...changefeed, ...FAST_SYNCPOINTS } : 'needs-tables';
   });
 }
 
