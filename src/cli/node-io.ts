@@ -6,6 +6,7 @@ import process from 'node:process';
 import type { Writable } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { decodeText } from '../base/text.ts';
+import { cpuMs } from './cpu-time.ts';
 import type { Io } from './io.ts';
 import { OutputError } from './io.ts';
 import { serveMetrics } from './serve.ts';
@@ -72,10 +73,7 @@ export function nodeIo(stdout: Writable = process.stdout, stderr: Writable = pro
     makeFolder,
     serve: serveMetrics,
     now: () => performance.now(),
-    cpuMs: () => {
-      const { user, system } = process.cpuUsage();
-      return (user + system) / 1_000;
-    },
+    cpuMs,
     sleep: (ms) => sleep(ms),
   };
 }

@@ -1,4 +1,3 @@
-import { cpuUsage } from 'node:process';
 import type { Result } from '../base/result.ts';
 import { simulateTradeOffPoint } from '../engine/figures/trade-off-point.ts';
 import type { RuleOffRunResult, SeedTrialResult } from '../engine/index.ts';
@@ -10,6 +9,7 @@ import type { PointResults } from '../model/trade-off.ts';
 import type { FuzzReport, RuleId } from '../raft/fuzz.ts';
 import { fuzz } from '../raft/fuzz.ts';
 import { benchRaft } from './bench/raft.ts';
+import { cpuMs } from './cpu-time.ts';
 import { runInspectTask, type InspectAnswer, type InspectTask } from './inspect.ts';
 import type { BenchFigure } from './dependencies.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
@@ -108,10 +108,4 @@ export function doTask(task: Task): TaskResult<Task> {
     case 'sweep':
       return runSweepTask(task);
   }
-}
-
-/** Returns this process's CPU time in ms, which other programs do not affect. */
-export function cpuMs(): number {
-  const { user, system } = cpuUsage();
-  return (user + system) / 1_000;
 }

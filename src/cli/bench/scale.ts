@@ -15,7 +15,7 @@ import { collectGarbage } from '../memory.ts';
 import type { CliDependencies } from '../dependencies.ts';
 import { median } from './stats.ts';
 import { formatTable } from '../table.ts';
-import { cpuMs } from '../tasks.ts';
+import { cpuMs } from '../cpu-time.ts';
 
 /** When measuring starts by default. By then every Region has its leader, and the clients have cached their routes. */
 const SETTLED_US = 3 * US_PER_S;
