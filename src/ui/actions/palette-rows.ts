@@ -32,6 +32,17 @@ export function searchTextOfPaletteRow({ group, words, hint, searchWords = '' }:
   return `${words}\t${hint}\t${searchWords}\t${group}`;
 }
 
+/** Drops the row of an action kind if an offered action has the same label and hint. The offered row takes over its search terms. */
+export function mergeRepeatedRows(rows: readonly CommandPaletteRow[]): CommandPaletteRow[] {
+  const isSame = (a: CommandPaletteRow, b: CommandPaletteRow) => a.words === b.words && a.hint === b.hint;
+  const kinds = rows.filter(({ group }) => group === 'declared');
+  return rows.flatMap((row) => {
+    if (kinds.includes(row)) return rows.some((other) => other !== row && isSame(row, other)) ? [] : row;
+    const kind = kinds.find((other) => isSame(row, other));
+    return kind === undefined ? row : { ...row, searchWords: [row.searchWords, kind.searchWords].join(' ') };
+  });
+}
+
 export function paletteRowForAction(
   offer: OfferedMenuAction,
   take: (offer: OfferedMenuAction) => void,

@@ -2,7 +2,7 @@ import { Command } from 'cmdk';
 import { useMemo, useState } from 'react';
 import { localizedStorySearch } from '../base/story-search.ts';
 import { say } from '../strings/index.ts';
-import { type CommandPaletteRow, searchTextOfPaletteRow } from './palette-rows.ts';
+import { type CommandPaletteRow, mergeRepeatedRows, searchTextOfPaletteRow } from './palette-rows.ts';
 import { parseTypedAction } from './form/field-texts.ts';
 import { useCheckedOfferedActions } from './check-offered-actions.ts';
 import { paletteMatchScore } from './palette-rank.ts';
@@ -24,7 +24,7 @@ interface Props {
 export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: Props) {
   const [text, setText] = useState('');
   // Freeze the choices at opening: a list that keeps changing cannot be read.
-  const [entries] = useState(choices);
+  const [entries] = useState(() => mergeRepeatedRows(choices));
   const actions = useVerdicts(entries);
   const typed = parseTypedAction(text);
   // A name alone, such as `scan`, searches the list. With a space behind it, it is that action with its defaults.
