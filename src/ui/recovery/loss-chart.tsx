@@ -17,7 +17,8 @@ import type { Palette } from '../theme/palette.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
 import { recoveryMethodStroke } from './method-stroke.ts';
 
-const PLOT_H = 120;
+/** The chart shrinks in a low dock, so that it fits below its headings without scrolling. */
+const HEIGHT = 'clamp(90px, 100cqh - 28px, 140px)';
 const AXIS_H = 20;
 const LEFT = 40;
 const RIGHT = 14;
@@ -42,8 +43,8 @@ export function LossChart({
   const from = prospects[0]?.at ?? 0;
   const stepUs = (prospects[1]?.at ?? from + 1) - from;
   const window = { from, to: from + (prospects.length - 1) * stepUs };
-  const box = rect(LEFT, 0, Math.max(0, size.w - LEFT - RIGHT), PLOT_H);
-  const axis: TimeAxis = { box: { ...box, y: PLOT_H, h: AXIS_H }, window };
+  const box = rect(LEFT, 0, Math.max(0, size.w - LEFT - RIGHT), Math.max(0, size.h - AXIS_H));
+  const axis: TimeAxis = { box: { ...box, y: box.h, h: AXIS_H }, window };
   const worst = Math.max(
     1_000,
     ...prospects.flatMap(({ losses }) => DRAWN.map((way) => losses[way]?.rpoMs ?? 0)),
@@ -57,10 +58,10 @@ export function LossChart({
     notes: gripAt(xOfTime(axis, chosen.at), colours),
   };
   return (
-    <div ref={area} className="num relative mt-1 text-2xs" style={{ height: PLOT_H + AXIS_H }}>
+    <div ref={area} className="num relative mt-1 text-2xs" style={{ height: HEIGHT }}>
       <ChartSvg size={size} chart={{ plots: [plot], axis }} />
       <ChartScrubber
-        box={{ ...box, h: PLOT_H + AXIS_H }}
+        box={{ ...box, h: size.h }}
         label={say.recovery.moment}
         valueText={formatTimeToMs(chosen.at)}
         at={from + place * stepUs}

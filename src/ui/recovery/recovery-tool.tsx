@@ -24,7 +24,7 @@ export function RecoveryTool() {
       className="flex min-h-0 min-w-0 flex-1 flex-col"
       data-view="recovery"
     >
-      <div className="@container relative min-h-0 flex-1 overflow-y-auto px-[14px] pt-2 pb-4 text-xs">
+      <div className="@container-[size] relative min-h-0 flex-1 overflow-y-auto px-[14px] pt-2 pb-4 text-xs">
         {scenario?.cluster.recovery === null ? (
           <p className="chart-voice mt-8 text-center text-[17px] text-ink-3">{say.recovery.noSecond}</p>
         ) : (
