@@ -60,7 +60,8 @@ test('the top edge is labelled as now, except on a phone', () => {
 
 test('the title stands at the bottom, and on a phone moves up if the curve begins in the lower half', () => {
   const titleAt = (ms: number, isStacked: boolean) => {
-    const lags = [curve([1_400, 4_000 - ms], [1_600, ms], [3_000, 4_000 - ms])];
+    // The curve always ends in the lower half, so only its height at the title can decide.
+    const lags = [curve([1_000, ms], [4_000, 4_000])];
     return textPositionsOf(plotOf(lags, { layout: { isStacked } }).notes)[words.lag];
   };
   expect([titleAt(3_000, false), titleAt(1_000, true), titleAt(3_000, true)]).toEqual([

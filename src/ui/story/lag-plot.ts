@@ -50,7 +50,8 @@ export function lagPlot(context: PaintContext, axis: TimeAxis, box: Rect, scale:
   const curve = lagCurveOf(changefeedLagCurves(context), changefeed);
   // In a short plot the title goes into the half that the curve leaves free.
   const titleAt = axis.window.from + (axis.window.to - axis.window.from) / 8;
-  const nearUs = curve?.points.find(({ at }) => at >= titleAt)?.us ?? 0;
+  const drawn = curve === undefined ? [] : lagSamplesUntil(curve, context.now);
+  const nearUs = samplesFromTime(titleAt, drawn)[0]?.value ?? 0;
   const isAtTop = layout.isStacked && yOfValue(values, nearUs) > box.y + box.h / 2;
   const titleY = isAtTop ? box.y + 9 : box.y + box.h - Math.max(10, 16 * unit);
   const title = text(words.lag, box.x + (layout.isCompact ? 6 : 10), titleY, {
