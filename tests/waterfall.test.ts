@@ -14,6 +14,7 @@ import { storyOf } from '../src/engine/testing.ts';
 import { waterfallRowName, latencySentence, waitTotalsOf } from '../src/ui/waterfall/write-text.ts';
 import { smallOf } from './light.ts';
 import { partOf } from './matrix.ts';
+import { RUN_KINDS } from './run-kinds.ts';
 
 const S = 1_000_000;
 
@@ -49,22 +50,24 @@ function after(story: string | ScenarioDoc, forUs: number, ...actions: Action[])
   return { core, write, sentence: latencySentence(write, core.frame()) };
 }
 
+/** Stories in which writes wait for things that no kind of run has. */
 const STORIES = [
-  'a-store-dies',
-  'txn-bank',
   'nemesis-tikv',
-  'txn-deadlock',
   'stuck-lock',
   'majority-lost',
   'txn-long-or-large',
   'h9-cas-order',
   'dr-store-outage',
 ];
+const RUNS = [
+  ...RUN_KINDS.map(({ name, scenario, busy }) => ({ name, scenario, until: busy.to })),
+  ...STORIES.map((name) => ({ name, scenario: storyOf(name), until: 9 * S })),
+];
 
 describe.each(partOf([1, 2, 3]))('with seed %i', (seed) => {
-  test.each(STORIES)('the parts of a write add up to its latency in %s', (id) => {
-    const { core, records } = open(id, seed);
-    core.advance(9 * S);
+  test.each(RUNS)('the parts of a write add up to its latency in $name', (run) => {
+    const { core, records } = open(run.scenario, seed);
+    core.advance(run.until);
     const all = core
       .journal(0, core.at)
       .writes.toSorted((a, b) => latencyOf(b, core.at) - latencyOf(a, core.at));
