@@ -34,7 +34,7 @@ async function editedLink(page: Page): Promise<{ head: string; payload: string; 
     const made = await window.raftide.link();
     return made.ok ? made.value : '';
   });
-  const found = /^(.*#\/run\/v1\.)([\w-]+)(.*)$/.exec(link);
+  const found = /^(.*#\/run\/v2\.)([\w-]+)(.*)$/.exec(link);
   if (found === null) throw new Error(`not a link of an edited run: ${link}`);
   const [, head = '', payload = '', tail = ''] = found;
   await page.goto('about:blank');

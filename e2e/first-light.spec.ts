@@ -176,7 +176,7 @@ test('a copied link opened elsewhere shows the same moment of the same run', asy
   await seek(page, '6.123456s');
 
   const link = await copiedBy(page, copyLink(page));
-  expect(link).toContain('#/run/v1.');
+  expect(link).toContain('#/run/v2.');
   const here = await momentOf(page);
   expect(here.at).toBeLessThanOrEqual(6_123_456);
 

@@ -41,7 +41,7 @@ test('a layout of the builder is run beside two presets, and its link opens else
   await expect(sentence(page)).toContainText('Running');
   await expect(cell(page, 2, 'city:a')).toContainText('without writes');
   const link = await copiedBy(page, copyLink(page));
-  expect(link).toMatch(/#\/layouts\?of=v1\.[\w-]+,three-zones,three-cities&r=[\w.-]+$/);
+  expect(link).toMatch(/#\/layouts\?of=v2\.[\w-]+,three-zones,three-cities&r=[\w.-]+$/);
   await page.close();
   const other = await (await browser.newContext()).newPage();
   await other.goto(link);

@@ -301,7 +301,7 @@ describe('show and url', () => {
       '--base',
       'https://example.org/raftide/',
     ]);
-    expect(edited.out).toMatch(/^https:\/\/example\.org\/raftide\/#\/run\/v1\./);
+    expect(edited.out).toMatch(/^https:\/\/example\.org\/raftide\/#\/run\/v2\./);
     expect(await decodeLink(edited.out.trimEnd())).toMatchObject({ ok: true, value: { unmodified: false } });
   });
 });

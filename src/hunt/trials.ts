@@ -20,10 +20,10 @@ import { type HuntPlan, runsGivenScenarioUnchanged } from './state.ts';
 import { withStressedSettings } from './stress.ts';
 import { prepareForFaultInjection, varyScenarioRandomly, withOneIncident } from './vary.ts';
 import { must } from '../base/assert.ts';
-import { FAST_TIMERS_CONFIG } from '../scenario/document/defaults.ts';
 import { canRulesApplyToScenario } from './features.ts';
 import type { RandomScenarioOutline } from './draw/outlines.ts';
 import { pick } from './random-draws.ts';
+import { STORY_CONFIG } from '../scenario/library/story.ts';
 
 /**
  * The length to which an example scenario is cut before its script is varied or faults are added. Some allow two minutes, but have shown
@@ -120,7 +120,7 @@ export class TrialPlanner {
   ): Omit<PlannedTrial, 'hear'> {
     return {
       job: { scenario, branch, nemesis: true, rare, ...this.judging(scenario) },
-      plain: FAST_TIMERS_CONFIG,
+      plain: STORY_CONFIG,
     };
   }
 
@@ -171,7 +171,7 @@ export class TrialPlanner {
           ? { percent: rng.below(100), us: Math.ceil(goal.aboveMs) * US_PER_MS + US_PER_S }
           : undefined,
     };
-    return { job, plain: base.use === 'drawn' || base.use === 'races' ? FAST_TIMERS_CONFIG : plain.config };
+    return { job, plain: base.use === 'drawn' || base.use === 'races' ? STORY_CONFIG : plain.config };
   }
 
   /**

@@ -7,10 +7,7 @@ import type { ClientFailure, TxnPurpose } from './words/clients.ts';
 export const TXN_MODES = ['optimistic', 'pessimistic'] as const;
 export type TxnMode = (typeof TXN_MODES)[number];
 
-/**
- * How a newly installed TiDB runs a transaction. These cannot become the workloads' defaults: saved scenarios omit fields that have the
- * current defaults, and would change.
- */
+/** How a newly installed TiDB runs a transaction. */
 export const TIDB_DEFAULTS = { mode: 'pessimistic', asyncCommit: true, onePc: true } as const;
 
 export type CommitProtocol = 'onePc' | 'async' | 'twoPc';

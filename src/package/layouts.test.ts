@@ -6,7 +6,7 @@ test('layouts are run, and each run has a link @full', async () => {
   const failure = {
     id: 'city:a',
     needsPerson: true,
-    runs: [{ seed: 1, ok: true, link: expect.stringContaining('#/run/v1.') }],
+    runs: [{ seed: 1, ok: true, link: expect.stringContaining('#/run/v2.') }],
   };
   expect(report).toMatchObject({
     ok: true,

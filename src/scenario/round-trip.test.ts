@@ -115,7 +115,7 @@ const workload = fc.oneof(
 
 /** Generates documents that are valid by construction, both near to and far from the defaults. */
 const document: fc.Arbitrary<ScenarioDoc> = fc.record({
-  v: fc.constant(1 as const),
+  v: fc.constant(2 as const),
   id: fc.oneof(name, fc.constantFrom(...libraryList().map((entry) => entry.id))),
   title: fc.string({ maxLength: 40, unit: 'binary' }),
   shows: fc.string({ maxLength: 80, unit: 'binary' }),
@@ -272,7 +272,7 @@ describe('damaged links', () => {
     };
     const link = await encodeLink(edited, { at: 12_500_000, selection: 'region:3' });
     const good = link.ok ? link.value : '';
-    expect(good).toMatch(/^#\/run\/v1\./);
+    expect(good).toMatch(/^#\/run\/v2\./);
     const mutation = fc.oneof(
       fc.record({ at: fc.nat(good.length), cut: fc.integer({ min: 0, max: 40 }), insert: fc.constant('') }),
       fc.record({
@@ -345,7 +345,7 @@ describe('kept links', () => {
   const files = readdirSync(folder).filter((file) => file.endsWith('.json'));
 
   test('there are some of every version so far', () => {
-    expect(files.some((file) => file.startsWith('v1-'))).toBe(true);
+    expect([...new Set(files.map((file) => file.split('-')[0]))]).toEqual(['v1', 'v2']);
   });
 
   test.each(files)('%s opens as the run that it was made from', async (file) => {
@@ -359,7 +359,8 @@ describe('kept links', () => {
     const decoded = await decodeLink(kept.link);
     if (!decoded.ok) throw new Error(decoded.error);
     // Captions and titles may be reworded; what happens may not change.
-    expect({ ...omitDefaults(decoded.value.doc), title: '', shows: '', beats: [] }).toMatchObject(kept.run);
+    const { v: _, ...run } = kept.run;
+    expect({ ...omitDefaults(decoded.value.doc), title: '', shows: '', beats: [] }).toMatchObject(run);
     expect(decoded.value.view).toEqual({ at: kept.at, selection: kept.selection, ...kept.view });
   });
 });

@@ -8,6 +8,7 @@ import type { ScenarioDoc } from './document/document.ts';
 import { libraryDoc } from './library/index.ts';
 import { LIMITS } from './document/limits.ts';
 import { omitDefaults } from './document/omit-defaults.ts';
+import { DOCUMENT_VERSION } from './document/upgrades.ts';
 
 /** A corrupted link for tests, such as chat programs, curious users or attackers produce. */
 export interface BadLink {
@@ -16,7 +17,7 @@ export interface BadLink {
   readonly link: string;
 }
 
-const RUN = '#/run/v1.';
+const RUN = `#/run/v${DOCUMENT_VERSION}.`;
 const STRANGE = [
   '=',
   '+',
@@ -35,10 +36,10 @@ const STRANGE = [
   '\u{1f30a}',
 ];
 
-/** Returns a link with arbitrary JSON text as its payload, compressed and checksummed as {@link encodeLink} does it. */
+/** Returns a link with arbitrary JSON text as its payload, compressed and checksummed as {@link encodeLink} does it. Its version is the document's. */
 export async function linkWithPayload(json: string): Promise<string> {
   const bytes = await deflateAscii(`{"sum":"${checksum(json)}",${json.slice(1)}`);
-  return `${RUN}${bytes.ok ? encodeBase64Url(bytes.value) : ''}`;
+  return `#/run/v${/"v":(\d+)/.exec(json)?.[1] ?? DOCUMENT_VERSION}.${bytes.ok ? encodeBase64Url(bytes.value) : ''}`;
 }
 
 /** Returns valid links of very different runs: a built-in scenario, one with added commands, and a custom document. */
@@ -76,7 +77,7 @@ export async function badLinks(rng: Rng, count: number): Promise<readonly BadLin
     ['bits of the payload flipped', (link) => flipped(rng, link)],
     ['noise as payload', () => RUN + noise(rng, 1 + rng.below(2_000))],
     ['parameters', (link) => `${link}${pick(rng, ['?', '&'])}${parameters(rng)}`],
-    ['another version', (link) => link.replace('v1.', `v${rng.next()}.`)],
+    ['another version', (link) => link.replace(RUN, `#/run/v${rng.next()}.`)],
     ['a signed document of nonsense', () => linkWithPayload(JSON.stringify({ doc: nonsense(rng, json) }))],
     ['longer than links are read', (link) => link + noise(rng, LIMITS.linkChars)],
   ];

@@ -8,9 +8,12 @@ import { engineAt, engineOf, storyOf } from '../../src/engine/testing.ts';
 import { scenarioReseededAt } from '../../src/hunt/index.ts';
 import type { Report } from '../../src/model/report.ts';
 import { US_PER_S } from '../../src/model/time.ts';
-import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from '../../src/scenario/document/defaults.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../src/scenario/document/document.ts';
-import { scenarioFromDefinition } from '../../src/scenario/library/story.ts';
+import {
+  scenarioFromDefinition,
+  STORY_CONFIG,
+  STORY_PRODUCTION_CONFIG,
+} from '../../src/scenario/library/story.ts';
 import { DEFAULT_MIXED } from '../../src/scenario/workloads/mixed.ts';
 import { storyVariantOf } from '../../src/engine/recovery/testing.ts';
 
@@ -29,7 +32,7 @@ function small(commands: readonly ScenarioCommand[], changes: Partial<ScenarioDo
   } as const;
   return {
     ...scenarioFromDefinition({
-      ...{ id: 'small', title: '', shows: '', config: FAST_TIMERS_CONFIG, untilUs: 4 * S },
+      ...{ id: 'small', title: '', shows: '', config: STORY_CONFIG, untilUs: 4 * S },
       cluster: { splitKeys: ['m'], captures: [], recovery: null, changefeeds: [] },
     }),
     ...{ workload: [load], commands, ...changes },
@@ -60,15 +63,18 @@ describe('expectRecovery', () => {
   });
 
   test('holds after a replica has missed both its removal and the merge of its Region', () => {
-    const scenario = changedScenario(small([], { config: DEFAULT_CONFIG, workload: [], untilUs: 70 * S }), [
-      '2s fault id=a fault=cut-link from=store-2 to=store-1',
-      '2s fault id=b fault=cut-link from=store-2 to=store-3',
-      '8s removePeer region=1 store=2',
-      '25s mergeRegion region=2 target=1',
-      '30s heal id=a',
-      '30s heal id=b',
-      '60s expectRecovery',
-    ]);
+    const scenario = changedScenario(
+      small([], { config: STORY_PRODUCTION_CONFIG, workload: [], untilUs: 70 * S }),
+      [
+        '2s fault id=a fault=cut-link from=store-2 to=store-1',
+        '2s fault id=b fault=cut-link from=store-2 to=store-3',
+        '8s removePeer region=1 store=2',
+        '25s mergeRegion region=2 target=1',
+        '30s heal id=a',
+        '30s heal id=b',
+        '60s expectRecovery',
+      ],
+    );
     const engine = engineOf(scenario, false);
     const destroyed: string[] = [];
     engine.onRecord = ({ event }) => {
@@ -102,7 +108,7 @@ describe('expectRecovery', () => {
   });
 
   test('waits for a replica that is still catching up', () => {
-    const raft = { ...FAST_TIMERS_CONFIG.raft, maxSizePerMsgBytes: 1, maxInflightMsgs: 1 };
+    const raft = { ...STORY_CONFIG.raft, maxSizePerMsgBytes: 1, maxInflightMsgs: 1 };
     const distances = [{ between: ['az-1', 'az-3'], roundTripUs: 400_000 }] as const;
     const load = {
       ...DEFAULT_MIXED,
@@ -114,7 +120,7 @@ describe('expectRecovery', () => {
     } as const;
     const scenario = small([DEMAND], {
       cluster: { ...small([]).cluster, leaderAz: 'az-1', distances },
-      config: { ...FAST_TIMERS_CONFIG, raft },
+      config: { ...STORY_CONFIG, raft },
       workload: [load],
       untilUs: 35 * S,
     });

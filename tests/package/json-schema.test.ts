@@ -43,7 +43,7 @@ test.each([
 });
 
 test.each([
-  { v: 2 },
+  { v: 3 },
   { id: 'two words' },
   { id: undefined },
   { untilUs: 'soon' },

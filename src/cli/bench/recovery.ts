@@ -8,13 +8,12 @@ import { REDO_DEFAULTS, REDO_STORE } from '../../model/recovery.ts';
 import type { UndoMode } from '../../model/recovery.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { DEFAULT_BANK } from '../../scenario/workloads/bank.ts';
 import type { Io } from '../io.ts';
 import { median } from './stats.ts';
 import { formatTable } from '../table.ts';
+import { STORY_PRODUCTION_CONFIG, OPTIMISTIC_BANK } from '../../scenario/library/story.ts';
 
 const INSTANTS = 100;
 /** Disasters happen between this time and `TO_US`: two syncpoint intervals, after the first syncpoint. */
@@ -153,13 +152,13 @@ export function recoveryBenchScenario({ redo, commands }: Pick<Setup, 'redo' | '
     ...scenario,
     commands,
     untilUs: TO_US,
-    config: DEFAULT_CONFIG,
+    config: STORY_PRODUCTION_CONFIG,
     cluster: {
       ...scenario.cluster,
       changefeeds: scenario.cluster.changefeeds.map((changefeed) => ({ ...changefeed, ...precautions })),
     },
     workload: [
-      { ...DEFAULT_BANK, kind: 'bank', id: 'bank', threads: 2, thinkUs: 180 * US_PER_MS, sumPercent: 0 },
+      { ...OPTIMISTIC_BANK, kind: 'bank', id: 'bank', threads: 2, thinkUs: 180 * US_PER_MS, sumPercent: 0 },
     ],
   };
 }

@@ -3,8 +3,7 @@ import { fail, ok } from '../../base/result.ts';
 import type { Report } from '../../model/report.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ClusterSpec, ScenarioDoc } from '../../scenario/document/document.ts';
-import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
-import { scenarioFromDefinition } from '../../scenario/library/story.ts';
+import { scenarioFromDefinition, STORY_PRODUCTION_CONFIG } from '../../scenario/library/story.ts';
 import { DEFAULT_MIXED } from '../../scenario/workloads/mixed.ts';
 import { runScenario } from '../run-scenario.ts';
 import type { Io } from '../io.ts';
@@ -71,7 +70,7 @@ export function placementScenario(
     shows: '',
     seed,
     cluster: { stores, replicas: zones.reduce((sum, { voters }) => sum + voters, 0) },
-    config: { ...DEFAULT_CONFIG, replication: { ...DEFAULT_CONFIG.replication, mode } },
+    config: { ...STORY_PRODUCTION_CONFIG, replication: { ...STORY_PRODUCTION_CONFIG.replication, mode } },
     workload: [
       {
         ...DEFAULT_MIXED,

@@ -4,7 +4,7 @@ import { scenarioOfImportedCluster } from '../../dump/document/index.ts';
 import { parsePastedText } from '../../dump/read/text.ts';
 import { parsePlanOption } from '../../headless/inspect.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { DEFAULT_CHANGEFEED, DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
+import { DEFAULT_CHANGEFEED } from '../../scenario/document/defaults.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import {
@@ -14,7 +14,11 @@ import {
   clusterWithMysqlSink,
   seconds,
 } from '../../scenario/library/pessimistic-parts.ts';
-import { scenarioFromDefinition } from '../../scenario/library/story.ts';
+import {
+  scenarioFromDefinition,
+  STORY_CONFIG,
+  STORY_PRODUCTION_CONFIG,
+} from '../../scenario/library/story.ts';
 import { DEFAULT_COUNTER } from '../../scenario/workloads/counter.ts';
 import { DEFAULT_MIXED } from '../../scenario/workloads/mixed.ts';
 import { DEFAULT_YCSB } from '../../scenario/workloads/ycsb.ts';
@@ -62,7 +66,7 @@ export function largeBenchScenario(): ScenarioDoc {
       recovery: { stores: 3, replicas: 1, az: 'az-3' },
       changefeeds: [{ ...DEFAULT_CHANGEFEED, id: 'cf-1', spans: 4 }],
     },
-    config: FAST_TIMERS_CONFIG,
+    config: STORY_CONFIG,
     workload: [
       {
         ...DEFAULT_MIXED,
@@ -91,7 +95,7 @@ export function regionsBenchScenario(regions: number): ScenarioDoc {
       recovery: null,
       changefeeds: [],
     },
-    config: { ...DEFAULT_CONFIG, raft: { ...DEFAULT_CONFIG.raft, hibernate: false } },
+    config: { ...STORY_PRODUCTION_CONFIG, raft: { ...STORY_PRODUCTION_CONFIG.raft, hibernate: false } },
     workload: large.workload.map((spec) => ({ ...spec, readPercent: 0 })),
     untilUs: 13 * US_PER_S,
   };
@@ -104,7 +108,7 @@ export function writesBenchScenario(): ScenarioDoc {
     title: 'Writes at three replicas',
     shows: '',
     cluster: { azs: THREE_ZONES, splitKeys: evenSplitKeys(8) },
-    config: FAST_TIMERS_CONFIG,
+    config: STORY_CONFIG,
     workload: [{ ...DEFAULT_COUNTER, kind: 'counter', id: 'load', threads: 100, keys: 200, readBack: false }],
     untilUs: 60 * US_PER_S,
     stopWhenDrained: true,
@@ -172,7 +176,7 @@ export function keysBenchScenario(records: number): ScenarioDoc {
         { ...DEFAULT_CHANGEFEED, id: 'cf-2', sink: 'kafka://kafka-1:9092/changes?protocol=open-protocol' },
       ],
     },
-    config: DEFAULT_CONFIG,
+    config: STORY_PRODUCTION_CONFIG,
     workload: [
       { ...DEFAULT_YCSB, kind: 'ycsb', id: 'load', ...load },
       { ...DEFAULT_MIXED, kind: 'mixed', id: 'trickle', ...trickle },
@@ -199,7 +203,7 @@ export function transactionBenchScenario(rows: number): ScenarioDoc {
     title: `A transaction of ${rows} rows`,
     shows: '',
     untilUs: seconds(5),
-    config: FAST_TIMERS_CONFIG,
+    config: STORY_CONFIG,
     cluster: clusterWithMysqlSink([]),
     workload: [idleBankWorkload('bank', 0, 1_000)],
     commands: rows === 0 ? [] : [txnBeginCommand(3.1, 'a'), update, txnCommitCommand(3.1, 'a')],

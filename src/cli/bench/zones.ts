@@ -1,10 +1,9 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { DEFAULT_CONFIG } from '../../scenario/document/defaults.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { keyAtFraction } from '../../scenario/library/many-regions.ts';
-import { scenarioFromDefinition } from '../../scenario/library/story.ts';
+import { scenarioFromDefinition, STORY_PRODUCTION_CONFIG } from '../../scenario/library/story.ts';
 import type { Io } from '../io.ts';
 import type { HeadlessEngine, CliDependencies } from '../dependencies.ts';
 import { formatTable } from '../table.ts';
@@ -55,8 +54,8 @@ function zonesScenario(home: Home, regions: number): ScenarioDoc {
       replicas: zones.length,
     },
     config: {
-      ...DEFAULT_CONFIG,
-      replication: { ...DEFAULT_CONFIG.replication, mode: 'broadcast', zonesIn: home },
+      ...STORY_PRODUCTION_CONFIG,
+      replication: { ...STORY_PRODUCTION_CONFIG.replication, mode: 'broadcast', zonesIn: home },
     },
     workload: [],
     commands: [

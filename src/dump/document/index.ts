@@ -23,6 +23,7 @@ import { regionGroupMib, groupRegions } from './region-groups.ts';
 import type { RegionGroup } from './region-groups.ts';
 import { planSimulationSettings } from './simulation-settings.ts';
 import { scaledStoreLimits, storeLimitOverrides } from './store-limits.ts';
+import { DOCUMENT_VERSION } from '../../scenario/document/upgrades.ts';
 
 export interface SimulationOptions {
   /** Keeps the real names of zones and keys in the scenario. Addresses and changefeeds are never included. */
@@ -99,7 +100,7 @@ export function scenarioOfImportedCluster(
     : planSimulationSettings(plan, groups, disks, usual);
 
   const parsed = parseScenario({
-    v: 1,
+    v: DOCUMENT_VERSION,
     id: 'imported',
     ...headingOf(imported, words),
     cluster: {

@@ -3,10 +3,10 @@ import type { Result } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { EventOf, TraceKind, TraceRecord } from '../../model/trace.ts';
 import { parseTimedCommand } from '../../scenario/actions/parse-action.ts';
-import { DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { setScenarioFields } from '../../scenario/document/set-fields.ts';
 import { engineOf } from '../testing.ts';
+import { STORY_CONFIG, STORY_PRODUCTION_CONFIG } from '../../scenario/library/story.ts';
 
 /** The scenario of an incident test, written the way a bug report would give it. */
 export interface Incident {
@@ -48,7 +48,7 @@ export function replayIncident(incident: Incident) {
   const commands = script
     .map((line) => valueOf(parseTimedCommand(`at=${line}`)))
     .map(({ at, action }) => ({ at, ...action }));
-  const config = realClocks === true ? DEFAULT_CONFIG : FAST_TIMERS_CONFIG;
+  const config = realClocks === true ? STORY_PRODUCTION_CONFIG : STORY_CONFIG;
   const scenario = valueOf(
     parseScenario({
       v: 1,

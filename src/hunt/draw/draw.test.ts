@@ -3,13 +3,13 @@ import { Rng } from '../../base/rng.ts';
 import { RECOVERY_METHODS } from '../../model/recovery.ts';
 import { LIMIT_IDS } from '../../model/server-limits.ts';
 import { DEFAULT_SINK, parseSinkUri } from '../../model/sink-uri.ts';
-import { FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
 import { jsonSchemaText } from '../../scenario/document/json-schema.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { drawScenario } from './index.ts';
 import { RANDOM_SCENARIO_OUTLINES } from './outlines.ts';
 import { UNRANDOMIZED_SETTINGS, KNOWN_UNSAFE_SETTINGS, EXCLUDED_SETTING_VALUES } from './settings.ts';
+import { STORY_CONFIG } from '../../scenario/library/story.ts';
 
 const DRAWN = RANDOM_SCENARIO_OUTLINES.flatMap((plot) =>
   Array.from({ length: 80 }, (_, i) => drawScenario(plot, Rng.fromSeed(i).fork(plot.name))),
@@ -47,6 +47,7 @@ function present(value: unknown, path: string): string[] {
 /** The fields of a document that are never drawn, including their subfields, each with the reason. */
 const LEFT_OUT: Readonly<Record<string, string>> = {
   '.$schema': 'for editors',
+  '.v=1': 'is upgraded when it is read',
   '.beats': 'captions',
   '.rules': 'the plan of the hunt switches rules',
   '.commands': 'the nemesis draws them',
@@ -83,7 +84,7 @@ test('everything that a document can have is drawn, or left out for a reason', (
 });
 
 test('every setting gets another value than its usual one', () => {
-  const usual = present(FAST_TIMERS_CONFIG, '');
+  const usual = present(STORY_CONFIG, '');
   const others = new Set(
     DRAWN.flatMap(({ config }) => present(config, '').filter((each) => !usual.includes(each))).map((each) =>
       each.slice(1, each.indexOf('=')),

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { withGcSafeForLateFeeds } from './settings.ts';
 import { Rng } from '../../base/rng.ts';
 import { withStressedSettings } from '../stress.ts';
+import { STORY_CONFIG } from '../../scenario/library/story.ts';
 
 type Changefeed = ScenarioDoc['cluster']['changefeeds'][number];
 
@@ -28,7 +28,7 @@ test('versions may be short-lived where every changefeed exists from the start',
 test.each([{ atUs: 3 * US_PER_S }, { after: 'workload' }] as const)(
   'versions outlive the run where a changefeed is created late: %o',
   (creation) => {
-    expect(lifeTimeWith(creation)).toBe(FAST_TIMERS_CONFIG.pd.gcLifeTimeUs);
+    expect(lifeTimeWith(creation)).toBe(STORY_CONFIG.pd.gcLifeTimeUs);
   },
 );
 
@@ -43,5 +43,5 @@ test('no strain lets garbage collection pass a changefeed that is created late',
     );
   };
   expect(Math.min(...lifeTimes(0))).toBeLessThan(3 * US_PER_S);
-  expect(Math.min(...lifeTimes(3 * US_PER_S))).toBe(FAST_TIMERS_CONFIG.pd.gcLifeTimeUs);
+  expect(Math.min(...lifeTimes(3 * US_PER_S))).toBe(STORY_CONFIG.pd.gcLifeTimeUs);
 });

@@ -4,10 +4,10 @@ import { LIMIT_IDS, type LoweredLimits, SERVER_LIMITS } from '../../model/server
 import { SETTINGS } from '../../model/settings/index.ts';
 import type { Setting } from '../../model/settings/setting.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../../scenario/document/defaults.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { validate } from '../../scenario/document/validate.ts';
 import { pick } from '../random-draws.ts';
+import { STORY_CONFIG } from '../../scenario/library/story.ts';
 
 type Groups<T> = Record<string, Readonly<Record<string, T>>>;
 
@@ -95,7 +95,7 @@ const FEATURES: readonly (readonly [oneIn: number, draw: (rng: Rng) => Groups<un
 
 /** Draws random settings. Each setting is varied according to its kind, so a new setting needs no edit here. */
 function drawConfig(rng: Rng): SystemConfig {
-  const config = { ...FAST_TIMERS_CONFIG } as Groups<unknown>;
+  const config = { ...STORY_CONFIG } as Groups<unknown>;
   const set = (group: string, values: Readonly<Record<string, unknown>>) => {
     config[group] = { ...config[group], ...values };
   };
@@ -139,7 +139,7 @@ export function withRandomConfig(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
 export function withGcSafeForLateFeeds(scenario: ScenarioDoc): ScenarioDoc {
   const { cluster, config } = scenario;
   if (cluster.changefeeds.every(({ atUs, after }) => atUs === 0 && after === undefined)) return scenario;
-  const { gcLifeTimeUs } = FAST_TIMERS_CONFIG.pd;
+  const { gcLifeTimeUs } = STORY_CONFIG.pd;
   return { ...scenario, config: { ...config, pd: { ...config.pd, gcLifeTimeUs } } };
 }
 
@@ -150,7 +150,7 @@ export function withGcSafeForLateFeeds(scenario: ScenarioDoc): ScenarioDoc {
 export function withDefaultTsBatches(scenario: ScenarioDoc): ScenarioDoc {
   const { cluster, config } = scenario;
   if (cluster.recovery === null) return scenario;
-  const { batchMin, batchMax } = FAST_TIMERS_CONFIG.causalTs;
+  const { batchMin, batchMax } = STORY_CONFIG.causalTs;
   return { ...scenario, config: { ...config, causalTs: { ...config.causalTs, batchMin, batchMax } } };
 }
 

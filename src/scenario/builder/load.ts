@@ -1,6 +1,5 @@
 import { qualifiedTableName } from '../../model/catalogue.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { TIDB_DEFAULTS } from '../../model/txn.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import { keyAtFraction } from '../library/many-regions.ts';
@@ -48,7 +47,7 @@ export function readPercentOf(scenario: ScenarioDoc): number | null {
 
 export function bankLoad(threads: number): BankWorkload {
   return {
-    ...{ ...DEFAULT_BANK, ...TIDB_DEFAULTS, kind: 'bank', id: 'load', threads, startAtUs: START_US },
+    ...{ ...DEFAULT_BANK, kind: 'bank', id: 'load', threads, startAtUs: START_US },
     ...{ accounts: ACCOUNTS, thinkUs: THINK_US, sumPercent: 5 },
   };
 }

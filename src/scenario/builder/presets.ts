@@ -1,6 +1,6 @@
 import { assert } from '../../base/assert.ts';
 import { US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG, withSlowStoreEviction } from '../document/defaults.ts';
+import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { PRESET_IDS, presetLayout } from '../layouts/presets.ts';
 import { libraryDoc } from '../library/index.ts';
@@ -18,7 +18,7 @@ const EMPTY: ScenarioDoc = scenarioFromDefinition({
   title: '',
   shows: '',
   cluster: { azs: [{ id: 'az-1', name: 'AZ 1' }], stores: [{ az: 'az-1' }], replicas: 1, etcd: null },
-  config: withSlowStoreEviction(FAST_TIMERS_CONFIG),
+  config: FAST_TIMERS_CONFIG,
   untilUs: 60 * US_PER_S,
   rate: 0.5,
 });

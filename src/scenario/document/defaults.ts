@@ -1,6 +1,5 @@
 import type { SystemConfig } from '../../model/config.ts';
 import { SETTINGS } from '../../model/settings/index.ts';
-import { PD_SCHEDULERS } from '../../model/settings/pd.ts';
 import type { Setting } from '../../model/settings/setting.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ClusterSpec } from './document.ts';
@@ -57,15 +56,3 @@ export const DEFAULT_RUN = {
   stopOnViolation: false,
   rate: 0.2,
 } as const;
-
-/**
- * Switches on `evict-slow-store`, which a stock PD runs, for a new document. It cannot be a default, since saved documents omit their
- * defaults.
- */
-export function withSlowStoreEviction(config: SystemConfig): SystemConfig {
-  const { pd } = config;
-  const schedulers = PD_SCHEDULERS.filter(
-    (name) => name === 'evict-slow-store' || pd.schedulers.includes(name),
-  );
-  return { ...config, pd: { ...pd, schedulers } };
-}

@@ -19,7 +19,7 @@ import type { StreamingSpec } from '../../model/streaming/spec.ts';
  */
 export interface ScenarioDoc {
   /** The version of the format. */
-  readonly v: 1;
+  readonly v: 2;
   /** The scenario's name in reports and links. */
   readonly id: string;
   /** The story of which this is an edited copy. The page draws the copy with that story's picture. */

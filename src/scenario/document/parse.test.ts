@@ -3,7 +3,7 @@ import { parseScenario, parseScenarioText } from './parse.ts';
 import { DEFAULT_CLUSTER, DEFAULT_CONFIG } from './defaults.ts';
 import { LIMITS } from './limits.ts';
 
-const minimal = { v: 1, id: 'x' };
+const minimal = { v: 2, id: 'x' };
 const recovery = { recovery: { az: 'az-1' }, captures: [{ az: 'az-2' }] };
 
 function errorOf(json: unknown): string {
@@ -57,13 +57,13 @@ describe('a sparse document', () => {
 
 describe('a bad document gets one line naming the path and what was expected', () => {
   const cases: [string, unknown, string][] = [
-    ['not an object', 7, 'scenario: expected an object such as {"v": 1, "id": "my-run"}, got 7'],
-    ['a list', [], 'scenario: expected an object such as {"v": 1, "id": "my-run"}, got []'],
-    ['no version', { id: 'x' }, 'v: expected the document version 1, got nothing'],
+    ['not an object', 7, 'scenario: expected an object such as {"v": 2, "id": "my-run"}, got 7'],
+    ['a list', [], 'scenario: expected an object such as {"v": 2, "id": "my-run"}, got []'],
+    ['no version', { id: 'x' }, 'v: expected the document version 2, got nothing'],
     [
       'a newer version',
-      { v: 2, id: 'x' },
-      'v: made by a newer Raftide (version 2); this one reads up to version 1',
+      { v: 3, id: 'x' },
+      'v: made by a newer Raftide (version 3); this one reads up to version 2',
     ],
     ['no id', { v: 1 }, 'id: required, but missing'],
     ['a misspelt field', { ...minimal, sed: 3 }, 'sed: there is no such field (did you mean seed'],

@@ -24,7 +24,7 @@ export type ParsedScenario = Result<ScenarioDoc> & { readonly droppedSecrets?: r
  */
 export function parseScenario(json: unknown): ParsedScenario {
   if (typeof json !== 'object' || json === null || Array.isArray(json)) {
-    return fail(`scenario: expected an object such as {"v": 1, "id": "my-run"}, got ${formatArgument(json)}`);
+    return fail(`scenario: expected an object such as {"v": 2, "id": "my-run"}, got ${formatArgument(json)}`);
   }
   const { value, dropped } = dropSecrets(Object.fromEntries(Object.entries(json)));
   const upgraded = upgrade(value);

@@ -15,7 +15,6 @@ import { LIMITS } from './limits.ts';
 import {
   keyBoundarySchema,
   decimalSchema,
-  literalSchema,
   filterRulesSchema,
   booleanSchema,
   userKeySchema,
@@ -36,6 +35,7 @@ import { RULE_IDS } from '../rules/index.ts';
 import { workloadSchema } from '../workloads/index.ts';
 import { streamingSchema } from './schema-streaming.ts';
 import { SELECTION_PATTERN } from '../link/viewpoint.ts';
+import { DOCUMENT_VERSION } from './upgrades.ts';
 
 /** The schema of a sparse document, which has only what differs from the defaults. Parsing fills in the rest. */
 
@@ -252,7 +252,12 @@ const limits = strictObjectSchema(
 export const SCENARIO_SCHEMA = strictObjectSchema({
   /** The URL of the JSON Schema, for editors. It is not part of the run, so parsing drops it. */
   $schema: v.exactOptional(textSchema()),
-  v: literalSchema(1),
+  v: scalarSchema(
+    `the document version ${DOCUMENT_VERSION}`,
+    (input) => (input === DOCUMENT_VERSION ? DOCUMENT_VERSION : undefined),
+    // An editor sees a document before its upgrade.
+    { enum: Array.from({ length: DOCUMENT_VERSION }, (_, i) => i + 1) },
+  ),
   id: nameSchema,
   basedOn: v.exactOptional(nameSchema),
   title: withDefault(textSchema(LIMITS.nameChars), DEFAULT_RUN.title),

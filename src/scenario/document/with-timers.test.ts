@@ -5,7 +5,6 @@ import { timersText } from '../../model/timers.ts';
 import { libraryDoc, libraryList } from '../library/index.ts';
 import { decodeLink, encodeLink } from '../link/codec.ts';
 import { storyShowsRule } from '../rules/index.ts';
-import { DEFAULT_CONFIG } from './defaults.ts';
 import type { ScenarioDoc } from './document.ts';
 import { LIMITS } from './limits.ts';
 import { parseScenario } from './parse.ts';
@@ -14,6 +13,7 @@ import { timersInUseOf, timersReport } from './timers.ts';
 import type { VariantChanges } from './variant.ts';
 import { NO_VARIANT_CHANGES, applyVariantChanges } from './variant.ts';
 import { scaleTimeToTimers, withTimers } from './with-timers.ts';
+import { STORY_PRODUCTION_CONFIG } from '../library/story.ts';
 
 const storyOf = (id: string) => must(libraryDoc(id), id);
 const STORIES = libraryList().map(({ id }) => storyOf(id));
@@ -29,7 +29,7 @@ const reread = (scenario: ScenarioDoc) => parseScenario(omitDefaults(scenario));
 
 test('production timers bring the real settings and a script ten times as long', () => {
   const real = withTimers(FIRST, 'real');
-  expect(real.config).toEqual(DEFAULT_CONFIG);
+  expect(real.config).toEqual(STORY_PRODUCTION_CONFIG);
   expect(real.commands.map(({ at }) => at)).toEqual([37.5 * US_PER_S, 70 * US_PER_S]);
   expect(real).toMatchObject({ untilUs: 1_200 * US_PER_S, rate: 2.5, cluster: FIRST.cluster });
   expect(real.workload).toEqual([{ ...FIRST.workload[0], endAtUs: 1_100 * US_PER_S }]);

@@ -1,17 +1,13 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import {
-  DEFAULT_CONFIG,
-  DEFAULT_RUN,
-  FAST_TIMERS_CONFIG,
-  withSlowStoreEviction,
-} from '../document/defaults.ts';
+import { DEFAULT_CONFIG, DEFAULT_RUN, FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ChangefeedSpec, ClusterSpec, RegionSpec, ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import type { SystemConfig } from '../../model/config.ts';
 import { withTimers } from '../document/with-timers.ts';
 import { TIMER_SETTINGS, timerValueIn } from '../document/timers.ts';
 import { formatDuration } from '../../model/time.ts';
+import { DOCUMENT_VERSION } from '../document/upgrades.ts';
 
 /** The number of Regions in a layout, unless an imported cluster has more distinct placements. Each Region has its own thread. */
 const REGIONS = 6;
@@ -33,7 +29,16 @@ export function reduceToLayout(scenario: ScenarioDoc): Result<ScenarioDoc> {
     );
   const { recovery, placement } = cluster;
   return ok({
-    ...{ ...DEFAULT_RUN, v: 1, id, title, rules: { off: [] }, workload: [], churn: [], beats: [] },
+    ...{
+      ...DEFAULT_RUN,
+      v: DOCUMENT_VERSION,
+      id,
+      title,
+      rules: { off: [] },
+      workload: [],
+      churn: [],
+      beats: [],
+    },
     cluster: {
       ...{ ...places, splitKeys: [], clients: 1, changefeeds: cluster.changefeeds.map(overAllKeys) },
       ...(regions !== null && {
@@ -43,7 +48,7 @@ export function reduceToLayout(scenario: ScenarioDoc): Result<ScenarioDoc> {
       recovery: recovery && { stores: recovery.stores, replicas: recovery.replicas, az: recovery.az },
       ...(placement?.rules && { placement: { ...placement, rules: placement.rules.filter(isOverAllKeys) } }),
     },
-    config: isPasted ? pastedConfig(config) : withSlowStoreEviction(withTimers(scenario, 'real').config),
+    config: isPasted ? pastedConfig(config) : withTimers(scenario, 'real').config,
     // A store that is down in the imported cluster is down in every run.
     commands: cluster.stores.flatMap(({ down }, i) =>
       down === true ? [{ at: 0, do: 'kill', process: `store-${i + 1}` } as const] : [],

@@ -41,7 +41,6 @@ test('every story gives a layout whose runs are valid, or one line that says why
     const layout = reduceToLayout(must(libraryDoc(id), id));
     if (!layout.ok) return /^[^\n]+; expected [^\n]+$/.test(layout.error) ? [] : [`${id}: ${layout.error}`];
     expect(timersInUseOf(layout.value).timers, id).toBe('real');
-    expect(layout.value.config.pd.schedulers, id).toContain('evict-slow-store');
     const job = { layout: layout.value, seed: 1 };
     const runs = (['txn', 'raw'] as const).map((load) =>
       scenarioWithLoad({ ...job, load }, job.layout.cluster.clientAz, 1),

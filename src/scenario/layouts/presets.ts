@@ -2,14 +2,9 @@ import type { LayoutWorkload } from '../../model/layouts.ts';
 import type { PlacementRule } from '../../model/placement/rules.ts';
 import { REDO_DEFAULTS } from '../../model/recovery.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import {
-  DEFAULT_CHANGEFEED,
-  DEFAULT_CLUSTER,
-  DEFAULT_CONFIG,
-  DEFAULT_RUN,
-  withSlowStoreEviction,
-} from '../document/defaults.ts';
+import { DEFAULT_CHANGEFEED, DEFAULT_CLUSTER, DEFAULT_CONFIG, DEFAULT_RUN } from '../document/defaults.ts';
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
+import { DOCUMENT_VERSION } from '../document/upgrades.ts';
 
 /** Common layouts over zones and cities (docs/guides/layouts.md). The first letter of a zone is its city. */
 
@@ -128,11 +123,11 @@ export function presetLayout(id: PresetId): ScenarioDoc {
   return {
     ...{
       ...DEFAULT_RUN,
-      v: 1,
+      v: DOCUMENT_VERSION,
       id,
       title,
       cluster: spec,
-      config: withSlowStoreEviction(DEFAULT_CONFIG),
+      config: DEFAULT_CONFIG,
       rules: { off: [] },
     },
     ...{ workload: [], commands: [], churn: [], beats: [] },

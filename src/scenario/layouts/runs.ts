@@ -3,7 +3,6 @@ import type { ZoneId } from '../../model/ids.ts';
 import { LAYOUT_FAILURE_AT, LAYOUT_OBSERVED_UNTIL } from '../../model/layouts.ts';
 import type { FailureRunResult, LayoutWorkload, LayoutRunResult } from '../../model/layouts.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { TIDB_DEFAULTS } from '../../model/txn.ts';
 import { parseTimedCommand } from '../actions/parse-action.ts';
 import { citiesOf } from '../document/cities.ts';
 import type { ScenarioDoc } from '../document/document.ts';
@@ -172,7 +171,6 @@ function bank(id: string, changes: Partial<BankWorkload>): BankWorkload {
     accounts: ACCOUNTS_EACH,
     thinkUs: THINK_US,
     sumPercent: 0,
-    ...TIDB_DEFAULTS,
     ...changes,
   };
 }

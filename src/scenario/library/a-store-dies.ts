@@ -1,7 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { systemTourStory } from './first-light.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 
 /**
  * The scenario that a first-time visitor sees: a store dies within seconds, leaders move, and nothing is lost. After its commands the
@@ -24,7 +23,7 @@ export const aStoreDiesStory = defineStory({
       { id: 'dr', name: 'Far away' },
     ],
   },
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [
     {
       kind: 'mixed',

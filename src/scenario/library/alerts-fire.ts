@@ -1,7 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 
 export const alertsFireStory = defineStory({
   id: 'alerts-fire',
@@ -25,7 +24,7 @@ export const alertsFireStory = defineStory({
       },
     ],
   },
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [{ ...TRANSFER_WORKLOAD, thinkUs: 200 * US_PER_MS, endAtUs: 14 * US_PER_S }],
   commands: [
     { at: 1_500 * US_PER_MS, do: 'kill', process: 'kafka-1' },

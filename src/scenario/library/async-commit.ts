@@ -1,7 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { DEFAULT_BANK } from '../workloads/bank.ts';
-import { FOUR_ZONES, defineStory } from './story.ts';
+import { FOUR_ZONES, defineStory, STORY_CONFIG, OPTIMISTIC_BANK } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
 /** The scenario of async commit, whose commit ts is computed from its locks instead of being fetched from PD. */
@@ -16,10 +14,10 @@ export const asyncCommitStory = defineStory({
   untilUs: 10 * US_PER_S,
   stopWhenDrained: true,
   cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES, splitKeys: ['t1_r5'] },
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [
     {
-      ...DEFAULT_BANK,
+      ...OPTIMISTIC_BANK,
       kind: 'bank',
       id: 'bank',
       threads: 10,

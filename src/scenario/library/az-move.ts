@@ -1,5 +1,5 @@
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
+import { STORY_CONFIG } from './story.ts';
 
 /** The story of placement by zone (PD location labels): a Region's replicas belong in different zones. */
 export const zoneMoveStory = scriptedStory({
@@ -9,13 +9,13 @@ export const zoneMoveStory = scriptedStory({
     'An operator puts two replicas of a Region into one zone. PD’s placement checker moves one to the zone that has none. The inspector shows the joint ' +
     'configuration during the move.',
   config: {
-    ...FAST_TIMERS_CONFIG,
+    ...STORY_CONFIG,
     pd: {
-      ...FAST_TIMERS_CONFIG.pd,
+      ...STORY_CONFIG.pd,
       schedulers: ['joint-state-checker'],
       storeLimitPerMinute: 600,
     },
-    store: { ...FAST_TIMERS_CONFIG.store, regionHeartbeatUs: atSeconds(1), storeHeartbeatUs: atSeconds(0.5) },
+    store: { ...STORY_CONFIG.store, regionHeartbeatUs: atSeconds(1), storeHeartbeatUs: atSeconds(0.5) },
   },
   cluster: {
     stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-1' }],

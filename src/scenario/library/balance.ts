@@ -1,5 +1,5 @@
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
+import { STORY_CONFIG } from './story.ts';
 
 /** The example scenario in which PD moves replicas to empty stores. */
 export const scaleOutBalanceStory = scriptedStory({
@@ -9,8 +9,8 @@ export const scaleOutBalanceStory = scriptedStory({
     'One Region on three of six stores is split repeatedly. PD moves replicas to the empty stores, and never puts two replicas of a Region into one zone. With ' +
     'only six Regions its tolerance is reached early: the stores end up uneven, and leaders are not balanced.',
   config: {
-    ...FAST_TIMERS_CONFIG,
-    store: { ...FAST_TIMERS_CONFIG.store, regionHeartbeatUs: atSeconds(1), storeHeartbeatUs: atSeconds(0.5) },
+    ...STORY_CONFIG,
+    store: { ...STORY_CONFIG.store, regionHeartbeatUs: atSeconds(1), storeHeartbeatUs: atSeconds(0.5) },
   },
   cluster: {
     stores: ['az-1', 'az-2', 'az-3', 'az-1', 'az-2', 'az-3'].map((zone) => ({ az: zone })),

@@ -1,11 +1,9 @@
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { CDC_CLUSTER } from './cdc-cluster.ts';
 import { atSeconds } from './scripted-story.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG, OPTIMISTIC_BANK } from './story.ts';
 
 const BANK = {
-  ...DEFAULT_BANK,
+  ...OPTIMISTIC_BANK,
   kind: 'bank',
   threads: 1,
   accounts: 5,
@@ -25,7 +23,7 @@ export const bidirectionalStory = defineStory({
     ...CDC_CLUSTER,
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1, bdrMode: true }],
   },
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [
     { ...BANK, id: 'here' },
     { ...BANK, id: 'there', cluster: 'recovery', firstAccount: 5 },

@@ -1,6 +1,5 @@
 import { US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 import { bankAndJournal, tablesClusterWithSink } from './table-parts.ts';
 
 export const captureJoinsStory = defineStory({
@@ -17,7 +16,7 @@ export const captureJoinsStory = defineStory({
     captures: [{ az: 'az-1' }],
     tables: ['journal', 'loans', 'cards', 'fees', 'audit'].map((name) => ({ name })),
   },
-  config: { ...FAST_TIMERS_CONFIG, ticdc: { ...FAST_TIMERS_CONFIG.ticdc, balanceIntervalUs: 3 * US_PER_S } },
+  config: { ...STORY_CONFIG, ticdc: { ...STORY_CONFIG.ticdc, balanceIntervalUs: 3 * US_PER_S } },
   workload: bankAndJournal(19, 160),
   commands: [
     { at: 2 * US_PER_S, do: 'addCapture', az: 'az-2' },

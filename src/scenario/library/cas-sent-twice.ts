@@ -1,6 +1,6 @@
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ScenarioCommand } from '../document/document.ts';
 import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './scripted-story.ts';
+import { STORY_CONFIG } from './story.ts';
 
 /** Cuts the link from a follower to store 1 only: the follower still hears store 1, but is not heard. */
 const unheard = (store: number): ScenarioCommand => ({
@@ -23,10 +23,10 @@ export const casSentTwiceStory = scriptedStory({
     'client reports an unknown result. Without R-CAS-ONCE it sends the swap again, as client-go does: it finds its own value and reports that the lock is ' +
     'taken. Nobody will ever release that lock.',
   config: {
-    ...FAST_TIMERS_CONFIG,
+    ...STORY_CONFIG,
     // The client's timeout is longer than the network cut, and the Raft log is kept short so that the new leader must send a snapshot.
-    client: { ...FAST_TIMERS_CONFIG.client, rpcTimeoutUs: atSeconds(10) },
-    raft: { ...FAST_TIMERS_CONFIG.raft, logGcCountLimit: 8, logGcTickUs: atSeconds(0.3) },
+    client: { ...STORY_CONFIG.client, rpcTimeoutUs: atSeconds(10) },
+    raft: { ...STORY_CONFIG.raft, logGcCountLimit: 8, logGcTickUs: atSeconds(0.3) },
   },
   workload: [
     {

@@ -1,7 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ClusterSpec, WorkloadSpec } from '../document/document.ts';
-import { FOUR_ZONES } from './story.ts';
+import { FOUR_ZONES, STORY_CONFIG } from './story.ts';
 
 /** The cluster for stories about change data capture: a capture, a changefeed, and a downstream cluster in a fourth zone. */
 export const CDC_CLUSTER: Partial<ClusterSpec> = {
@@ -14,8 +13,8 @@ export const CDC_CLUSTER: Partial<ClusterSpec> = {
 
 /** Fast timers without the safe interval, so that captures do not mask a store's timestamp errors (migration#196). */
 export const CONFIG_WITHOUT_SAFE_INTERVAL = {
-  ...FAST_TIMERS_CONFIG,
-  ticdc: { ...FAST_TIMERS_CONFIG.ticdc, safeIntervalUs: 0 },
+  ...STORY_CONFIG,
+  ticdc: { ...STORY_CONFIG.ticdc, safeIntervalUs: 0 },
 };
 
 /** Returns a workload of puts and deletes over the whole key space, from the start until `endAtUs`. */

@@ -1,6 +1,5 @@
 import { US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 export const ddlBehindIndexStory = defineStory({
@@ -13,7 +12,7 @@ export const ddlBehindIndexStory = defineStory({
   stopWhenDrained: true,
   // With `write-timeout=1s` plus the 5 s that TiCDC adds, a statement times out after 6 s instead of 125 s.
   cluster: tablesClusterWithSink('mysql://root@tidb-1:4000/?write-timeout=1s', 2_600_000),
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: bankAndJournal(20, 300),
   commands: [
     { ...ddlAt(1_000), op: 'addIndex', table: 'journal', column: 'amount' },

@@ -1,13 +1,11 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { DEFAULT_JOURNAL } from '../workloads/journal.ts';
 import { TRANSFER_WORKLOAD } from './queue-parts.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG, OPTIMISTIC_JOURNAL } from './story.ts';
 import { ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 const SINK = 'mysql://root@mysql-1:3306/';
 const endAtUs = 10 * US_PER_S;
-const ROWS = { ...DEFAULT_JOURNAL, kind: 'journal', threads: 1, rows: 12, endAtUs } as const;
+const ROWS = { ...OPTIMISTIC_JOURNAL, kind: 'journal', threads: 1, rows: 12, endAtUs } as const;
 
 export const ddlFilterByNameStory = defineStory({
   id: 'ddl-by-name',
@@ -33,7 +31,7 @@ export const ddlFilterByNameStory = defineStory({
       },
     ],
   },
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [
     { ...TRANSFER_WORKLOAD, threads: 2, thinkUs: 80 * US_PER_MS, sumPercent: 5, endAtUs },
     { ...ROWS, id: 'journal', tables: ['bank.journal'], thinkUs: 80 * US_PER_MS },

@@ -1,6 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 const TOPIC =
@@ -15,7 +14,7 @@ export const ddlColumnFirstStory = defineStory({
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,
   cluster: tablesClusterWithSink(TOPIC),
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: bankAndJournal(6, 40),
   commands: [
     { ...ddlAt(2_000), op: 'addColumn', table: 'journal', column: 'fee', default: 7 },

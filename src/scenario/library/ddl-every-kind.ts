@@ -1,6 +1,5 @@
 import { US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 /** The scenario with every kind of schema change once. In a sweep over seeds, the random fault injector (nemesis) adds more. */
@@ -14,7 +13,7 @@ export const everyDdlStory = defineStory({
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,
   cluster: tablesClusterWithSink('mysql://root@mysql-1:3306/'),
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: bankAndJournal(9),
   commands: [
     { ...ddlAt(1_500), op: 'addColumn', table: 'journal', column: 'fee', default: 7 },

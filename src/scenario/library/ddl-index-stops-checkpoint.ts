@@ -1,6 +1,5 @@
 import { US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 export const indexStopsCheckpointStory = defineStory({
@@ -12,7 +11,7 @@ export const indexStopsCheckpointStory = defineStory({
   untilUs: 40 * US_PER_S,
   stopWhenDrained: true,
   cluster: tablesClusterWithSink('mysql://root@mysql-1:3306/', 1_400_000),
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: bankAndJournal(18, 200),
   commands: [
     { ...ddlAt(2_000), op: 'addIndex', table: 'journal', column: 'amount' },

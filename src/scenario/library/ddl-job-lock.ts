@@ -1,6 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 export const ddlJobLockStory = defineStory({
@@ -12,7 +11,7 @@ export const ddlJobLockStory = defineStory({
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
   cluster: tablesClusterWithSink('mysql://root@mysql-1:3306/'),
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: bankAndJournal(10),
   commands: [
     // Store 3 leads the Region of the DDL job table. The link is cut between the job's lock and its commit.

@@ -1,6 +1,5 @@
 import { US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 import { bankAndJournal, ddlAt, OWNER_WITHOUT_SPANS, tablesClusterWithSink } from './table-parts.ts';
 
 export const lostAlterStory = defineStory({
@@ -12,7 +11,7 @@ export const lostAlterStory = defineStory({
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
   cluster: tablesClusterWithSink('mysql://root@mysql-1:3306/'),
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: bankAndJournal(8),
   commands: [
     ...OWNER_WITHOUT_SPANS,

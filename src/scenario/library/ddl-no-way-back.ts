@@ -1,7 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { SYNCPOINTS_AND_REDO, DOWNSTREAM_CLUSTER } from './disasters.ts';
-import { FOUR_ZONES, defineStory } from './story.ts';
+import { FOUR_ZONES, defineStory, STORY_CONFIG } from './story.ts';
 import { bankAndJournal } from './table-parts.ts';
 
 const DISASTER_AT = 6_700 * US_PER_MS;
@@ -22,7 +21,7 @@ export const irreversibleDdlStory = defineStory({
     tables: [{ name: 'journal' }],
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: 't1_r0', endKey: '', spans: 1, ...SYNCPOINTS_AND_REDO }],
   },
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: bankAndJournal(7),
   commands: [
     { at: 2_100 * US_PER_MS, do: 'ddl', op: 'truncateTable', table: 'journal' },

@@ -1,7 +1,7 @@
 import { US_PER_MS } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
 import { cutBetween } from './link-faults.ts';
+import { STORY_CONFIG } from './story.ts';
 
 const TICK_US = 50 * US_PER_MS;
 
@@ -14,8 +14,8 @@ export const isolatedLeaderStory = scriptedStory({
     'keep waiting while another store leads.',
   // Elections take half as long as in other stories, so that events long after an election still fit into this one.
   config: {
-    ...FAST_TIMERS_CONFIG,
-    raft: { ...FAST_TIMERS_CONFIG.raft, tickUs: TICK_US, leaderLeaseUs: 9 * TICK_US },
+    ...STORY_CONFIG,
+    raft: { ...STORY_CONFIG.raft, tickUs: TICK_US, leaderLeaseUs: 9 * TICK_US },
   },
   workload: [{ ...SCRIPTED_STORY_LOAD, endAtUs: atSeconds(4) }],
   commands: [cutBetween(1.5, 'cut-2', 1, 2), cutBetween(1.5, 'cut-3', 1, 3)],

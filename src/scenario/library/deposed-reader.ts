@@ -1,5 +1,5 @@
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { atSeconds, scriptedStory } from './scripted-story.ts';
+import { STORY_CONFIG } from './story.ts';
 
 /** The story of why a read index is valid only once a quorum has confirmed the leader (Raft thesis, 6.4). */
 export const deposedReaderStory = scriptedStory({
@@ -8,7 +8,7 @@ export const deposedReaderStory = scriptedStory({
   shows:
     'Store 1 is cut off from its peers but not from clients. Check-quorum is off, so it still believes that it leads. Its lease has expired, so a read must be ' +
     'confirmed by a quorum, and the client gets an error. Without R-READ-QUORUM it gets a value that was overwritten two seconds ago.',
-  config: { ...FAST_TIMERS_CONFIG, raft: { ...FAST_TIMERS_CONFIG.raft, checkQuorum: false } },
+  config: { ...STORY_CONFIG, raft: { ...STORY_CONFIG.raft, checkQuorum: false } },
   workload: [],
   commands: [
     { at: atSeconds(1), do: 'put', key: 'a', value: 'old' },

@@ -2,12 +2,10 @@ import { REDO_STORE } from '../../model/recovery.ts';
 import type { DisasterRecoverySpec } from '../../model/recovery.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { FAST_REDO_LOG, FAST_SYNCPOINTS } from '../document/baselines.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ClusterSpec, ScenarioCommand } from '../document/document.ts';
-import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 import type { Story } from './story.ts';
-import { FOUR_ZONES, defineStory } from './story.ts';
+import { FOUR_ZONES, defineStory, STORY_CONFIG, OPTIMISTIC_BANK } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
 /**
@@ -44,7 +42,7 @@ function disasterStory(
   recovery: ClusterSpec['recovery'] = DOWNSTREAM_CLUSTER,
 ): Story {
   return defineStory({
-    config: FAST_TIMERS_CONFIG,
+    config: STORY_CONFIG,
     ...told,
     seed: 12,
     untilUs: 14 * US_PER_S,
@@ -57,7 +55,7 @@ function disasterStory(
     },
     workload: [
       {
-        ...DEFAULT_BANK,
+        ...OPTIMISTIC_BANK,
         kind: 'bank',
         id: 'bank',
         threads: 2,
@@ -325,7 +323,7 @@ export const DISASTER_STORIES: readonly Story[] = [
       shows:
         'The downstream cluster keeps old versions for two seconds, which is also the syncpoint interval. By default both are ten minutes. While the operators ' +
         'decide what to do, the last syncpoint’s versions are collected, and neither flashback nor undo can return to it.',
-      config: { ...FAST_TIMERS_CONFIG, pd: { ...FAST_TIMERS_CONFIG.pd, gcRunIntervalUs: 500 * US_PER_MS } },
+      config: { ...STORY_CONFIG, pd: { ...STORY_CONFIG.pd, gcRunIntervalUs: 500 * US_PER_MS } },
       commands: [CUT, DISASTER, MENDED, { at: 8 * US_PER_S, do: 'recover', way: 'flashback' }],
       beats: [
         START,
@@ -388,7 +386,7 @@ export const DISASTER_STORIES: readonly Story[] = [
     seed: 12,
     untilUs: 10 * US_PER_S,
     cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES, splitKeys: ['h', 'q'], changefeeds: [] },
-    config: FAST_TIMERS_CONFIG,
+    config: STORY_CONFIG,
     workload: [
       {
         ...DEFAULT_MIXED,

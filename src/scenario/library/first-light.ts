@@ -1,6 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { FOUR_ZONES, defineStory } from './story.ts';
+import { FOUR_ZONES, defineStory, STORY_CONFIG } from './story.ts';
 
 /** The story of a whole system at work, calm enough to follow, with something happening every few seconds. */
 export const systemTourStory = defineStory({
@@ -19,7 +18,7 @@ export const systemTourStory = defineStory({
     recovery: { stores: 1, replicas: 1, az: 'dr' },
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 4 }],
   },
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [
     {
       kind: 'mixed',

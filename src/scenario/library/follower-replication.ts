@@ -1,13 +1,13 @@
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './scripted-story.ts';
 import { cutBetween, cutOneWay } from './link-faults.ts';
 import type { Story } from './story.ts';
+import { STORY_CONFIG } from './story.ts';
 
 /** The stories of follower replication (tikv/rfcs#98), which was proposed for TiKV and never shipped. */
 
 const BROADCAST = {
-  ...FAST_TIMERS_CONFIG,
-  replication: { ...FAST_TIMERS_CONFIG.replication, mode: 'broadcast' },
+  ...STORY_CONFIG,
+  replication: { ...STORY_CONFIG.replication, mode: 'broadcast' },
 } as const;
 
 /** A cluster of five voters: two each in zones 1 and 2, and one in zone 3. */

@@ -1,7 +1,7 @@
 import { CDC_CLUSTER } from './cdc-cluster.ts';
 import { ms, timestampStory } from './timestamps-setup.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ScenarioCommand } from '../document/document.ts';
+import { STORY_CONFIG } from './story.ts';
 
 const slow = (from: string, to: string, addMs: number): ScenarioCommand => ({
   at: ms(2_900),
@@ -20,9 +20,9 @@ export const flushTooEarlyStory = timestampStory({
     'older than that, so it must come after the election. Set config.causalTs.flushOn=candidate to see what TiKV 6.1 did. Then only the capture’s safe ' +
     'interval (R-SAFE-INTERVAL) saves the row, because it resubscribes from three seconds earlier.',
   config: {
-    ...FAST_TIMERS_CONFIG,
-    causalTs: { ...FAST_TIMERS_CONFIG.causalTs, allocAheadUs: ms(3_000) },
-    ticdc: { ...FAST_TIMERS_CONFIG.ticdc, safeIntervalUs: ms(3_000) },
+    ...STORY_CONFIG,
+    causalTs: { ...STORY_CONFIG.causalTs, allocAheadUs: ms(3_000) },
+    ticdc: { ...STORY_CONFIG.ticdc, safeIntervalUs: ms(3_000) },
   },
   cluster: {
     ...CDC_CLUSTER,

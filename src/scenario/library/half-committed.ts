@@ -1,6 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 import { TWO_ACCOUNT_SPLIT_KEYS, slowLinkToFirstStore, twoAccountWorkload } from './txn-parts.ts';
 
 /** The story of a client that dies after sending the commit of only one key of its transaction (Percolator §2.2). */
@@ -14,7 +13,7 @@ export const halfCommittedStory = defineStory({
   untilUs: 9 * US_PER_S,
   stopWhenDrained: true,
   cluster: { splitKeys: TWO_ACCOUNT_SPLIT_KEYS, clients: 2 },
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [
     twoAccountWorkload({ endAtUs: 3 * US_PER_S }),
     twoAccountWorkload({

@@ -1,5 +1,5 @@
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
+import { STORY_CONFIG } from './story.ts';
 
 /** The story in which one store serves all requests until its Region is split by load and a leader is moved. */
 export const hotRegionStory = scriptedStory({
@@ -9,14 +9,14 @@ export const hotRegionStory = scriptedStory({
     'All reads and writes go to one Region, and so to one store. The store samples the reads and splits the Region at the key that divides them in half. PD ' +
     'then sees two hot Regions on one store and transfers a leader.',
   config: {
-    ...FAST_TIMERS_CONFIG,
+    ...STORY_CONFIG,
     pd: {
-      ...FAST_TIMERS_CONFIG.pd,
+      ...STORY_CONFIG.pd,
       schedulers: ['hot-region', 'joint-state-checker'],
       hotRegionOpsPerS: 40,
     },
     store: {
-      ...FAST_TIMERS_CONFIG.store,
+      ...STORY_CONFIG.store,
       regionHeartbeatUs: atSeconds(0.3),
       storeHeartbeatUs: atSeconds(0.5),
       loadSplitQps: 120,

@@ -1,7 +1,6 @@
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { atSeconds, scriptedStory, healFault } from './scripted-story.ts';
 import { cutBetween, cutOneWay, slowOneWay } from './link-faults.ts';
-import { withProductionKeepalive } from './story.ts';
+import { withProductionKeepalive, STORY_CONFIG } from './story.ts';
 
 /** The story of joint consensus (Raft paper, 6). */
 export const jointConsensusStory = scriptedStory({
@@ -12,7 +11,7 @@ export const jointConsensusStory = scriptedStory({
     '(R-JOINT-BOTH-HALVES). Stores 2 and 3 are cut off before they learn that the change is committed. If the new majority were enough, stores 1 and 4 ' +
     'would acknowledge a write while stores 2 and 3 elect a leader that lacks it.',
   // The late reply of store 2 must still arrive after the link to it is cut.
-  config: withProductionKeepalive(FAST_TIMERS_CONFIG),
+  config: withProductionKeepalive(STORY_CONFIG),
   workload: [],
   cluster: {
     stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-1' }],

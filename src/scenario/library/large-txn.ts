@@ -1,4 +1,3 @@
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import {
   txnBeginCommand,
   txnCommitCommand,
@@ -9,7 +8,7 @@ import {
   seconds,
   txnUpdateCommand,
 } from './pessimistic-parts.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 
 /** A row size at which one row fills a whole batch of a transaction's commit. */
 const ROW_BYTES = 16_384;
@@ -25,7 +24,7 @@ export const txnLongOrLargeStory = defineStory({
   untilUs: seconds(30),
   stopWhenDrained: true,
   rate: 1,
-  config: { ...FAST_TIMERS_CONFIG, net: { ...FAST_TIMERS_CONFIG.net, crossAzUs: 3_500 } },
+  config: { ...STORY_CONFIG, net: { ...STORY_CONFIG.net, crossAzUs: 3_500 } },
   limits: { 'txn.commit-concurrency': 1 },
   cluster: clusterWithMysqlSink(['t1_r10', 't1_r260']),
   workload: [
@@ -101,7 +100,7 @@ export const txnLargeSinkStory = defineStory({
     'With transaction-atomicity=table, the second gets it in one transaction.',
   untilUs: seconds(20),
   stopWhenDrained: true,
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   cluster: {
     ...clusterWithMysqlSink(['t1_r8']),
     changefeeds: [

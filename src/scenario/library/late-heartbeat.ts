@@ -1,6 +1,5 @@
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD, healFault } from './scripted-story.ts';
-import { withProductionKeepalive } from './story.ts';
+import { withProductionKeepalive, STORY_CONFIG } from './story.ts';
 
 /** The story of etcd#20418: a leader is paused, and an old reply to its heartbeat arrives late. */
 export const lateHeartbeatStory = scriptedStory({
@@ -11,7 +10,7 @@ export const lateHeartbeatStory = scriptedStory({
     'leader and write. When store 1 resumes, it asks again, and the old reply arrives. If it counted for the new request, store 1 would regain its lease ' +
     'and serve stale reads.',
   cluster: { clients: 2 },
-  config: withProductionKeepalive(FAST_TIMERS_CONFIG),
+  config: withProductionKeepalive(STORY_CONFIG),
   commands: [
     {
       at: atSeconds(1.5),

@@ -1,6 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 import { TWO_ACCOUNT_SPLIT_KEYS, slowLinkToFirstStore, twoAccountWorkload } from './txn-parts.ts';
 
 /** The story of a prewrite that arrives after its transaction was rolled back for lack of that lock (TiKV, actions::check_txn_status). */
@@ -15,7 +14,7 @@ export const latePrewriteStory = defineStory({
   untilUs: 9 * US_PER_S,
   stopWhenDrained: true,
   cluster: { splitKeys: TWO_ACCOUNT_SPLIT_KEYS, clients: 2 },
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [
     twoAccountWorkload({ endAtUs: 6 * US_PER_S, lockTtlMs: 500 }),
     twoAccountWorkload({

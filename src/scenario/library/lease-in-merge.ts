@@ -1,5 +1,5 @@
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD, stallLane, healFault } from './scripted-story.ts';
+import { STORY_CONFIG } from './story.ts';
 
 /** The story of tikv#8056: a leader's lease outlives its merged Region. */
 export const leaseInMergeStory = scriptedStory({
@@ -9,9 +9,9 @@ export const leaseInMergeStory = scriptedStory({
     'Region 1 is merged into Region 2, but its leader is slow to apply the merge. One client keeps using lease reads on the old Region while another writes ' +
     'to the merged one. The leader must drop its lease before it tells any follower that the merge is committed.',
   config: {
-    ...FAST_TIMERS_CONFIG,
+    ...STORY_CONFIG,
     // The lease is as long as in production, so that it lasts while the viewer watches.
-    raft: { ...FAST_TIMERS_CONFIG.raft, electionTicks: 100, leaderLeaseUs: atSeconds(9) },
+    raft: { ...STORY_CONFIG.raft, electionTicks: 100, leaderLeaseUs: atSeconds(9) },
   },
   cluster: { clients: 2 },
   commands: [

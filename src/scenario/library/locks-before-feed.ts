@@ -1,6 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { FOUR_ZONES, defineStory } from './story.ts';
+import { FOUR_ZONES, defineStory, STORY_CONFIG } from './story.ts';
 import {
   TWO_ACCOUNT_SPLIT_KEYS,
   RECOVERY_SITE,
@@ -24,7 +23,7 @@ export const locksBeforeChangefeedStory = defineStory({
     splitKeys: TWO_ACCOUNT_SPLIT_KEYS,
     changefeeds: [{ id: 'cf-1', atUs: 3_800 * US_PER_MS, startKey: '', endKey: '', spans: 1 }],
   },
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [twoAccountWorkload({ endAtUs: 6 * US_PER_S })],
   commands: [slowLinkToFirstStore(900 * US_PER_MS)],
   beats: [

@@ -1,7 +1,6 @@
 import { US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 
 const changefeed = (id: string, sink: string) => ({
   ...{ id, atUs: 0, startKey: '', endKey: '', spans: 1 },
@@ -28,7 +27,7 @@ export const manyChangefeedsStory = defineStory({
       changefeed('cf-sql', 'mysql://root@mysql-1:3306/?transaction-atomicity=table'),
     ],
   },
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [{ ...TRANSFER_WORKLOAD, endAtUs: 12 * US_PER_S }],
   commands: [
     { at: 4 * US_PER_S, do: 'kill', process: 'mysql-1' },

@@ -1,7 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ClusterSpec } from '../document/document.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 
 /**
  * Scenarios with clusters of production size. The protocols are the same, but a viewer sees patterns instead of single replicas, so the
@@ -39,7 +38,7 @@ export const hundredRegionsStory = defineStory({
     'Three hundred replicas in three zones. Then a store is killed. It led a third of its Regions, and their followers campaign on the other stores.',
   seed: 3,
   cluster: clusterOf(9, 100),
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [
     {
       kind: 'mixed',
@@ -86,7 +85,7 @@ export const thousandRegionsStory = defineStory({
     'or a lost store wakes them.',
   seed: 4,
   cluster: clusterOf(30, 1_000),
-  config: { ...FAST_TIMERS_CONFIG, raft: { ...FAST_TIMERS_CONFIG.raft, hibernate: true } },
+  config: { ...STORY_CONFIG, raft: { ...STORY_CONFIG.raft, hibernate: true } },
   workload: [
     {
       kind: 'mixed',

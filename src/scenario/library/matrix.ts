@@ -1,9 +1,8 @@
 import type { SystemConfig } from '../../model/config.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ChangefeedSpec, RegionChurnSpec, ClusterSpec, WorkloadSpec } from '../document/document.ts';
 import type { Story, StoryDefinition } from './story.ts';
-import { FOUR_ZONES, defineStory } from './story.ts';
+import { FOUR_ZONES, defineStory, STORY_CONFIG } from './story.ts';
 
 /**
  * The parts that the RawKV CDC test cases (the correctness matrix) share. All have the same workload: N threads, each with M keys of its
@@ -31,8 +30,8 @@ export const RAWKV_CASE_WORKLOAD: CounterWorkloadSpec = {
 
 /** Settings with both clusters in one city, as on a test bed: less than 3 ms round trip. */
 export const RAWKV_CASE_CONFIG: SystemConfig = {
-  ...FAST_TIMERS_CONFIG,
-  net: { ...FAST_TIMERS_CONFIG.net, crossClusterUs: 1 * US_PER_MS },
+  ...STORY_CONFIG,
+  net: { ...STORY_CONFIG.net, crossClusterUs: 1 * US_PER_MS },
 };
 
 export const RAWKV_CASE_CHANGEFEED: ChangefeedSpec = {

@@ -1,5 +1,5 @@
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD, stallLane, healFault } from './scripted-story.ts';
+import { STORY_CONFIG } from './story.ts';
 
 /** The story of tikv#7027: a store crashes while a merged Region's snapshot replaces the Regions that it covers. */
 export const mergeCrashInSnapshotStory = scriptedStory({
@@ -9,8 +9,8 @@ export const mergeCrashInSnapshotStory = scriptedStory({
     'Store 3 has not applied a merge when a snapshot of the merged Region arrives, and it crashes before the snapshot is on disk. The source replica must ' +
     'survive, so saving the snapshot and removing the source are one atomic write.',
   config: {
-    ...FAST_TIMERS_CONFIG,
-    raft: { ...FAST_TIMERS_CONFIG.raft, logGcThreshold: 8, logGcCountLimit: 24 },
+    ...STORY_CONFIG,
+    raft: { ...STORY_CONFIG.raft, logGcThreshold: 8, logGcCountLimit: 24 },
   },
   commands: [
     stallLane(1, 'slow-3', 3, 1),

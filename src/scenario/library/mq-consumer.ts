@@ -1,7 +1,6 @@
 import { US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { MOVE_SPAN_TO_CAPTURE_A, bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 
 export const mqConsumerStory = defineStory({
   id: 'mq-consumer',
@@ -16,7 +15,7 @@ export const mqConsumerStory = defineStory({
   cluster: bankClusterWithSink(
     'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true&partition-num=3&partition=index-value',
   ),
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [TRANSFER_WORKLOAD],
   commands: [
     MOVE_SPAN_TO_CAPTURE_A,

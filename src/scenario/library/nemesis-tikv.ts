@@ -1,8 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
-import { FOUR_ZONES, defineStory } from './story.ts';
+import { FOUR_ZONES, defineStory, STORY_CONFIG, OPTIMISTIC_BANK } from './story.ts';
 
 /** When the workload ends. By then the random fault injector (nemesis) has injected its faults, and healed them all. */
 const LOAD_US = 30 * US_PER_S;
@@ -30,7 +28,7 @@ export const nemesisTikvStory = defineStory({
     recovery: { stores: 1, replicas: 1, az: 'dr' },
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 2 }],
   },
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   // Switch on R-FENCE, since only TiKV is under test here. Without it a capture can write after its lease has ended, a known flaw that the
   // story `zombie-writer` shows.
   rules: { off: [], on: ['R-FENCE'] },
@@ -48,7 +46,7 @@ export const nemesisTikvStory = defineStory({
       valueBytes: 64,
     },
     {
-      ...DEFAULT_BANK,
+      ...OPTIMISTIC_BANK,
       kind: 'bank',
       id: 'bank',
       threads: 3,

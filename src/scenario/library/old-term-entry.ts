@@ -1,8 +1,8 @@
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ScenarioCommand } from '../document/document.ts';
 import { atSeconds, scriptedStory, healFault } from './scripted-story.ts';
 import { delayedTransferCommands, DELAYED_TRANSFER_CAPTION } from './delayed-transfer.ts';
 import { cutBetween, slowOneWay } from './link-faults.ts';
+import { STORY_CONFIG } from './story.ts';
 
 /** Six puts sent directly to store 1, 10 ms apart, so that each is its own log entry. */
 const WRITES: readonly ScenarioCommand[] = ['a', 'b', 'c', 'd', 'e', 'f'].map((key, i) => ({
@@ -22,11 +22,11 @@ export const oldTermEntryStory = scriptedStory({
     'store 3 holds a newer entry at the same index, and can still win and overwrite them. So a leader commits only entries of its own term by counting ' +
     'replicas (R-COMMIT-OWN-TERM). Here each message carries one entry, and only one is in flight at a time.',
   config: {
-    ...FAST_TIMERS_CONFIG,
-    raft: { ...FAST_TIMERS_CONFIG.raft, maxSizePerMsgBytes: 64, maxInflightMsgs: 1 },
+    ...STORY_CONFIG,
+    raft: { ...STORY_CONFIG.raft, maxSizePerMsgBytes: 64, maxInflightMsgs: 1 },
     // Use a short keepalive, so that a cut link is detected before it is healed. Otherwise the connection would lose its next message,
     // which may be a vote request.
-    net: { ...FAST_TIMERS_CONFIG.net, keepaliveTimeoutUs: 500_000 },
+    net: { ...STORY_CONFIG.net, keepaliveTimeoutUs: 500_000 },
   },
   seed: 2,
   workload: [],

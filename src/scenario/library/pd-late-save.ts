@@ -1,6 +1,6 @@
 import { ms, timestampStory } from './timestamps-setup.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
+import { STORY_CONFIG } from './story.ts';
 
 const MIXED = { ...DEFAULT_MIXED, kind: 'mixed', id: 'load', threads: 2, keys: 20, thinkUs: ms(60) } as const;
 
@@ -14,8 +14,8 @@ export const pdLateSaveStory = timestampStory({
   cluster: { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] } },
   workload: [MIXED],
   config: {
-    ...FAST_TIMERS_CONFIG,
-    pd: { ...FAST_TIMERS_CONFIG.pd, tsoWindowMs: 1_000 },
+    ...STORY_CONFIG,
+    pd: { ...STORY_CONFIG.pd, tsoWindowMs: 1_000 },
   },
   untilUs: ms(9_500),
   commands: [

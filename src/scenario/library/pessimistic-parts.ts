@@ -1,5 +1,4 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { TIDB_DEFAULTS } from '../../model/txn.ts';
 import type { ClusterSpec, ScenarioCommand } from '../document/document.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import type { BankWorkload } from '../workloads/bank.ts';
@@ -33,7 +32,7 @@ export function transferWorkload(
   endS: number,
 ): BankWorkload {
   return {
-    ...{ ...DEFAULT_BANK, ...TIDB_DEFAULTS, kind: 'bank', id, firstAccount, accounts },
+    ...{ ...DEFAULT_BANK, kind: 'bank', id, firstAccount, accounts },
     ...{ threads: 1, sumPercent: 0, thinkUs: 60 * US_PER_MS, endAtUs: seconds(endS) },
   };
 }

@@ -1,4 +1,3 @@
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import {
   txnBeginCommand,
   txnCommitCommand,
@@ -8,9 +7,9 @@ import {
   txnTransferCommand,
   txnUpdateCommand,
 } from './pessimistic-parts.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 
-const COMMON = { untilUs: seconds(20), stopWhenDrained: true, config: FAST_TIMERS_CONFIG };
+const COMMON = { untilUs: seconds(20), stopWhenDrained: true, config: STORY_CONFIG };
 
 export const txnFollowStory = defineStory({
   id: 'txn-follow',

@@ -1,7 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ClusterSpec, ScenarioCommand, WorkloadSpec } from '../document/document.ts';
-import { DEFAULT_BANK } from '../workloads/bank.ts';
-import { FOUR_ZONES } from './story.ts';
+import { FOUR_ZONES, OPTIMISTIC_BANK } from './story.ts';
 
 /** Returns the cluster for stories of queues and files: one changefeed carries a bank to `sink`, and there is no downstream cluster. */
 export function bankClusterWithSink(sink: string): Partial<ClusterSpec> {
@@ -24,7 +23,7 @@ export const MOVE_SPAN_TO_CAPTURE_A: ScenarioCommand = {
 };
 
 export const TRANSFER_WORKLOAD: Extract<WorkloadSpec, { kind: 'bank' }> = {
-  ...DEFAULT_BANK,
+  ...OPTIMISTIC_BANK,
   kind: 'bank',
   id: 'bank',
   threads: 4,

@@ -1,11 +1,9 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ClusterSpec, ScenarioCommand } from '../document/document.ts';
-import { DEFAULT_BANK } from '../workloads/bank.ts';
 import type { BankWorkload } from '../workloads/bank.ts';
 import { DEFAULT_READS } from '../workloads/reads.ts';
 import type { ReadsWorkload } from '../workloads/reads.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG, OPTIMISTIC_BANK } from './story.ts';
 import type { Story } from './story.ts';
 import { TWO_ACCOUNT_SPLIT_KEYS, twoAccountWorkload } from './txn-parts.ts';
 
@@ -23,7 +21,7 @@ const NOTE_BYTES = 16_000;
 
 function bank(changes: Partial<BankWorkload>): BankWorkload {
   const pace = { threads: 1, startAtUs: 200 * US_PER_MS, thinkUs: 100 * US_PER_MS, sumPercent: 0 };
-  return { ...DEFAULT_BANK, kind: 'bank', id: 'bank', ...pace, ...changes };
+  return { ...OPTIMISTIC_BANK, kind: 'bank', id: 'bank', ...pace, ...changes };
 }
 
 function reader(id: string, changes: Partial<ReadsWorkload>): ReadsWorkload {
@@ -91,7 +89,7 @@ const threeWays = defineStory({
     'But the value stays in the zone, so it costs far less. Only a read of the past asks nobody, and is fast.',
   untilUs: 10 * US_PER_S,
   cluster: { ...FAR, leaderAz: 'az-1', splitKeys: ['t1_r3', 't1_r6'] },
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [
     bank({ accounts: 9, noteBytes: NOTE_BYTES }),
     reader('leader', { replicaRead: 'leader', accounts: 3 }),
@@ -139,8 +137,8 @@ const followerWaits = defineStory({
   cluster: FAR,
   // The safe ts is advanced rarely here. Each advance also raises the stores' max ts, which would hide a read that fails to raise it.
   config: {
-    ...FAST_TIMERS_CONFIG,
-    reads: { ...FAST_TIMERS_CONFIG.reads, advanceTsIntervalUs: 3 * US_PER_S },
+    ...STORY_CONFIG,
+    reads: { ...STORY_CONFIG.reads, advanceTsIntervalUs: 3 * US_PER_S },
   },
   workload: [
     transfers('bank', 200 * US_PER_MS, 500 * US_PER_MS),
@@ -222,7 +220,7 @@ const zoneCut = defineStory({
     'its store is slow to catch up. It takes no new safe ts before it has the data (R-SAFE-TS-INDEX), and answers nothing above the old one (R-STALE-SAFE-TS).',
   untilUs: 16 * US_PER_S,
   cluster: { ...FAR, leaderAz: 'az-1', splitKeys: ['t1_r3', 't1_r6'] },
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [
     bank({ accounts: 9 }),
     reader('leader', { replicaRead: 'leader' }),
@@ -277,7 +275,7 @@ const lockHoldsSafeTs = defineStory({
     'their latency and their bill jump. A new leader must find the lock before it advances the safe ts (R-SAFE-TS-LOCKS).',
   untilUs: 10 * US_PER_S,
   cluster: { ...FAR, splitKeys: TWO_ACCOUNT_SPLIT_KEYS, clients: 2 },
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [OPENED, ONE_TRANSFER, reader('far', { firstAccount: 2, stalenessUs: 1_500 * US_PER_MS })],
   commands: inOrder(...diesHalfway(7 * US_PER_S), {
     at: 5 * US_PER_S,
@@ -327,7 +325,7 @@ const throughMerge = defineStory({
     'The source of a merge stops advancing as soon as PrepareMerge commits, since the target may write its keys from then on (R-SAFE-TS-MERGE-STOP).',
   untilUs: 14 * US_PER_S,
   cluster: { ...FAR, splitKeys: TWO_ACCOUNT_SPLIT_KEYS, clients: 3 },
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [
     OPENED,
     ONE_TRANSFER,
@@ -401,10 +399,10 @@ const tooOld = defineStory({
   untilUs: 9 * US_PER_S,
   cluster: FAR,
   config: {
-    ...FAST_TIMERS_CONFIG,
-    pd: { ...FAST_TIMERS_CONFIG.pd, gcLifeTimeUs: 2 * US_PER_S, gcRunIntervalUs: 500 * US_PER_MS },
-    store: { ...FAST_TIMERS_CONFIG.store, gcPollUs: 250 * US_PER_MS },
-    reads: { ...FAST_TIMERS_CONFIG.reads, gcNoticeUs: 1 * US_PER_S },
+    ...STORY_CONFIG,
+    pd: { ...STORY_CONFIG.pd, gcLifeTimeUs: 2 * US_PER_S, gcRunIntervalUs: 500 * US_PER_MS },
+    store: { ...STORY_CONFIG.store, gcPollUs: 250 * US_PER_MS },
+    reads: { ...STORY_CONFIG.reads, gcNoticeUs: 1 * US_PER_S },
   },
   workload: [bank({ accounts: 4 }), reader('far', { stalenessUs: 1_500 * US_PER_MS })],
   commands: [{ at: 6 * US_PER_S, do: 'setReads', reader: 'far', stalenessUs: 5 * US_PER_S }],

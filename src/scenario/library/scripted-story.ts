@@ -1,8 +1,7 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ScenarioCommand, WorkloadSpec } from '../document/document.ts';
 import type { Story, StoryDefinition } from './story.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 
 /**
  * The light workload of the short scenarios that `scriptedStory` builds. By default they have only an upstream cluster: three stores in
@@ -64,7 +63,7 @@ export function scriptedStory(
   const { cluster, ...rest } = parts;
   return defineStory({
     seed: 1,
-    config: FAST_TIMERS_CONFIG,
+    config: STORY_CONFIG,
     workload: [SCRIPTED_STORY_LOAD],
     untilUs: 8 * US_PER_S,
     rate: 0.2,

@@ -1,5 +1,5 @@
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
+import { STORY_CONFIG } from './story.ts';
 
 /** The story of tikv#17939: a store's disk hangs, and PD evicts its leaders. */
 export const slowDiskEvictedStory = scriptedStory({
@@ -9,8 +9,8 @@ export const slowDiskEvictedStory = scriptedStory({
     'The disk of store 1 hangs, so its leaders cannot apply any write. The store raises its own slow score. At 100, PD moves its leaders to other stores, ' +
     'and moves none back until the store has been healthy for a long time.',
   config: {
-    ...FAST_TIMERS_CONFIG,
-    pd: { ...FAST_TIMERS_CONFIG.pd, schedulers: ['evict-slow-store', 'joint-state-checker'] },
+    ...STORY_CONFIG,
+    pd: { ...STORY_CONFIG.pd, schedulers: ['evict-slow-store', 'joint-state-checker'] },
   },
   cluster: { splitKeys: ['g', 'm', 't'] },
   commands: [

@@ -1,7 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { CONFIG_WITHOUT_SAFE_INTERVAL, CDC_CLUSTER, mixedTraffic } from './cdc-cluster.ts';
-import { defineStory } from './story.ts';
+import { defineStory, OPTIMISTIC_BANK } from './story.ts';
 
 /** Split keys for thirteen Regions of raw keys, followed by those of the accounts, which get nearly all writes. */
 const SPLIT_KEYS = [...'cegikmoqsuwy', 't1_r0', 't1_r40', 't1_r80', 't1_r120'];
@@ -32,7 +31,7 @@ export const spanHotKeyStory = defineStory({
   workload: [
     mixedTraffic({ threads: 1, thinkUs: 250 * US_PER_MS, endAtUs: 15 * US_PER_S }),
     {
-      ...DEFAULT_BANK,
+      ...OPTIMISTIC_BANK,
       ...{ kind: 'bank', id: 'bank', threads: 3, accounts: 120, sumPercent: 0 },
       ...{ endAtUs: 15 * US_PER_S, thinkUs: 80 * US_PER_MS, lockTtlMs: 500 },
     },

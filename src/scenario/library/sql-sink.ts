@@ -1,7 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { MOVE_SPAN_TO_CAPTURE_A, bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 
 export const sqlSinkStory = defineStory({
   id: 'sql-sink',
@@ -14,7 +13,7 @@ export const sqlSinkStory = defineStory({
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
   cluster: bankClusterWithSink('mysql://root@mysql-1:3306/?transaction-atomicity=table'),
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [{ ...TRANSFER_WORKLOAD, accounts: 40, endAtUs: 11 * US_PER_S }],
   commands: [
     MOVE_SPAN_TO_CAPTURE_A,

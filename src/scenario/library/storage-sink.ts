@@ -1,7 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { MOVE_SPAN_TO_CAPTURE_A, bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 
 /** When the capture is killed: after the second file is written at 5.35 s, and before the checkpoint follows at 5.6 s. */
 const KILLED_US = 5_450 * US_PER_MS;
@@ -17,7 +16,7 @@ export const storageSinkStory = defineStory({
   untilUs: 30 * US_PER_S,
   stopWhenDrained: true,
   cluster: bankClusterWithSink('s3://backup/prod?protocol=csv&flush-interval=2s'),
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [{ ...TRANSFER_WORKLOAD, endAtUs: 10 * US_PER_S }],
   commands: [
     MOVE_SPAN_TO_CAPTURE_A,

@@ -1,5 +1,5 @@
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
+import { STORY_CONFIG } from './story.ts';
 
 /** The story of a store that never comes back, so PD rebuilds its replicas elsewhere. */
 export const storeLostStory = scriptedStory({
@@ -9,13 +9,13 @@ export const storeLostStory = scriptedStory({
     'Store 3 dies for good. The other stores elect new leaders. After max-store-down-time (4 s here, 30 minutes in production), PD rebuilds each lost ' +
     'replica on another store, first as a learner and then through joint consensus.',
   config: {
-    ...FAST_TIMERS_CONFIG,
+    ...STORY_CONFIG,
     pd: {
-      ...FAST_TIMERS_CONFIG.pd,
+      ...STORY_CONFIG.pd,
       schedulers: ['rule-checker', 'joint-state-checker'],
       maxStoreDownUs: atSeconds(4),
     },
-    store: { ...FAST_TIMERS_CONFIG.store, regionHeartbeatUs: atSeconds(1), storeHeartbeatUs: atSeconds(0.5) },
+    store: { ...STORY_CONFIG.store, regionHeartbeatUs: atSeconds(1), storeHeartbeatUs: atSeconds(0.5) },
   },
   cluster: {
     stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-3' }],

@@ -1,7 +1,11 @@
+import type { SystemConfig } from '../../model/config.ts';
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
-import { DEFAULT_CLUSTER, DEFAULT_CONFIG, DEFAULT_RUN } from '../document/defaults.ts';
+import { DEFAULT_CLUSTER, DEFAULT_CONFIG, DEFAULT_RUN, FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { defaultHandshakeTimers } from '../document/dependent-defaults.ts';
 import type { StoryId } from './catalogue.ts';
+import { DOCUMENT_VERSION, V1_CONFIG, V1_WORKLOADS } from '../document/upgrades.ts';
+import { DEFAULT_BANK } from '../workloads/bank.ts';
+import { DEFAULT_JOURNAL } from '../workloads/journal.ts';
 
 /** A scenario whose id is known to the compiler: by default, the id of a built-in scenario. */
 export type Story<Id extends string = StoryId> = ScenarioDoc & { readonly id: Id };
@@ -11,6 +15,27 @@ export type StoryDefinition<Id extends string = StoryId> = Partial<
   Omit<ScenarioDoc, 'v' | 'id' | 'cluster'>
 > &
   Pick<ScenarioDoc, 'title' | 'shows'> & { readonly id: Id; readonly cluster: Partial<ClusterSpec> };
+
+/**
+ * The settings of stories, on fast timers. A story switches on only what it shows, so that nothing else moves. These are the defaults of
+ * version 1 of documents. Hunts and benchmarks start from them too, so that a seed keeps its run.
+ */
+export const STORY_CONFIG = withV1Settings(FAST_TIMERS_CONFIG);
+
+/** The settings of stories, on production timers. */
+export const STORY_PRODUCTION_CONFIG = withV1Settings(DEFAULT_CONFIG);
+
+function withV1Settings(config: SystemConfig): SystemConfig {
+  const groups = Object.entries(V1_CONFIG).map(([name, former]) => [
+    name,
+    { ...config[name as keyof typeof V1_CONFIG], ...former },
+  ]);
+  return { ...config, ...Object.fromEntries(groups) };
+}
+
+/** The workloads of stories that show Percolator's two phases, which TiDB's defaults would shorten. */
+export const OPTIMISTIC_BANK = { ...DEFAULT_BANK, ...V1_WORKLOADS.bank };
+export const OPTIMISTIC_JOURNAL = { ...DEFAULT_JOURNAL, ...V1_WORKLOADS.journal };
 
 /** The three default zones, and a distant one for the downstream cluster. */
 export const FOUR_ZONES: ClusterSpec['azs'] = [...DEFAULT_CLUSTER.azs, { id: 'dr', name: 'Recovery site' }];
@@ -33,10 +58,10 @@ export function defineStory(parts: StoryDefinition): Story {
 export function scenarioFromDefinition<Id extends string>(parts: StoryDefinition<Id>): Story<Id> {
   const { id, cluster, ...rest } = parts;
   return {
-    v: 1,
+    v: DOCUMENT_VERSION,
     id,
     ...DEFAULT_RUN,
-    config: DEFAULT_CONFIG,
+    config: STORY_PRODUCTION_CONFIG,
     rules: { off: [] },
     workload: [],
     commands: [],

@@ -1,9 +1,9 @@
 import { DEFAULT_STREAMING, DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 import type { StreamingSpec, ViewSpec } from '../../model/streaming/spec.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { DEFAULT_CHANGEFEED, FAST_TIMERS_CONFIG } from '../document/defaults.ts';
+import { DEFAULT_CHANGEFEED } from '../document/defaults.ts';
 import { TRANSFER_WORKLOAD } from './queue-parts.ts';
-import { scenarioFromDefinition } from './story.ts';
+import { scenarioFromDefinition, STORY_CONFIG } from './story.ts';
 import type { Story, StoryDefinition } from './story.ts';
 
 function view(name: string, sql: string, node = 1): ViewSpec {
@@ -54,7 +54,7 @@ export function streamingStory<Id extends string>(
     'kafka://kafka-1:9092/bank?protocol=canal-json&enable-tidb-extension=true&partition-num=2&partition=index-value';
   return scenarioFromDefinition({
     rate: 0.5,
-    config: FAST_TIMERS_CONFIG,
+    config: STORY_CONFIG,
     workload: [SLOW_TRANSFERS],
     cluster: {
       stores: [{ az: 'az-1' }],

@@ -1,7 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { CONFIG_WITHOUT_SAFE_INTERVAL, mixedTraffic } from './cdc-cluster.ts';
-import { FOUR_ZONES, defineStory } from './story.ts';
+import { FOUR_ZONES, defineStory, OPTIMISTIC_BANK } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
 export const stuckLockStory = defineStory({
@@ -19,7 +18,7 @@ export const stuckLockStory = defineStory({
   workload: [
     mixedTraffic({ threads: 3, startAtUs: 1 * US_PER_S, endAtUs: 10 * US_PER_S, thinkUs: 60 * US_PER_MS }),
     {
-      ...DEFAULT_BANK,
+      ...OPTIMISTIC_BANK,
       kind: 'bank',
       id: 'bank',
       threads: 4,

@@ -1,7 +1,7 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ClusterSpec, ScenarioCommand, WorkloadSpec } from '../document/document.ts';
-import { DEFAULT_JOURNAL } from '../workloads/journal.ts';
 import { bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
+import { OPTIMISTIC_JOURNAL } from './story.ts';
 
 /**
  * Returns a cluster with the accounts, the journal and the DDL job table each in its own Region, and a changefeed of all tables into
@@ -21,7 +21,14 @@ export function bankAndJournal(endAtS: number, thinkMs = 80): readonly WorkloadS
   const endAtUs = endAtS * US_PER_S;
   return [
     { ...TRANSFER_WORKLOAD, threads: 2, thinkUs: thinkMs * US_PER_MS, sumPercent: 5, endAtUs },
-    { ...DEFAULT_JOURNAL, kind: 'journal', id: 'journal', rows: 12, thinkUs: thinkMs * US_PER_MS, endAtUs },
+    {
+      ...OPTIMISTIC_JOURNAL,
+      kind: 'journal',
+      id: 'journal',
+      rows: 12,
+      thinkUs: thinkMs * US_PER_MS,
+      endAtUs,
+    },
   ];
 }
 

@@ -1,6 +1,5 @@
 import { US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 import { bankAndJournal, ddlAt, tablesClusterWithSink } from './table-parts.ts';
 
 const at = (seconds: number) => ({ at: seconds * US_PER_S });
@@ -17,8 +16,8 @@ export const targetRefusesStory = defineStory({
   stopWhenDrained: true,
   cluster: tablesClusterWithSink('mysql://root@mysql-1:3306/'),
   config: {
-    ...FAST_TIMERS_CONFIG,
-    ticdc: { ...FAST_TIMERS_CONFIG.ticdc, changefeedErrorStuckUs: 8 * US_PER_S },
+    ...STORY_CONFIG,
+    ticdc: { ...STORY_CONFIG.ticdc, changefeedErrorStuckUs: 8 * US_PER_S },
   },
   workload: bankAndJournal(20, 250),
   commands: [

@@ -1,7 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { bankClusterWithSink, TRANSFER_WORKLOAD } from './queue-parts.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 
 export const threeStreamsStory = defineStory({
   id: 'three-streams',
@@ -21,7 +20,7 @@ export const threeStreamsStory = defineStory({
     splitKeys: ['t1_r3', 't1_r7'],
     captures: [{ az: 'az-1' }],
   },
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [
     { ...TRANSFER_WORKLOAD, threads: 1, endAtUs: 8 * US_PER_S, thinkUs: 150 * US_PER_MS, sumPercent: 0 },
   ],

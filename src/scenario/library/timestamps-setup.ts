@@ -1,9 +1,8 @@
 import type { SystemConfig } from '../../model/config.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { CaptionSpec, ScenarioCommand } from '../document/document.ts';
 import type { Story, StoryDefinition } from './story.ts';
-import { defineStory } from './story.ts';
+import { defineStory, STORY_CONFIG } from './story.ts';
 
 /**
  * The parts that the timestamp stories share: three stores, Region 1 up to `m` led by store 1, and Region 2 from there on led by store 2.
@@ -15,9 +14,9 @@ export const ms = (count: number): number => count * US_PER_MS;
 
 /** The settings of the timestamp stories. Stores cache timestamps for one second ahead, so one store can be a second behind another. */
 export const TIMESTAMP_STORY_CONFIG: SystemConfig = {
-  ...FAST_TIMERS_CONFIG,
-  causalTs: { ...FAST_TIMERS_CONFIG.causalTs, allocAheadUs: 1 * US_PER_S },
-  ticdc: { ...FAST_TIMERS_CONFIG.ticdc, safeIntervalUs: 1 * US_PER_S },
+  ...STORY_CONFIG,
+  causalTs: { ...STORY_CONFIG.causalTs, allocAheadUs: 1 * US_PER_S },
+  ticdc: { ...STORY_CONFIG.ticdc, safeIntervalUs: 1 * US_PER_S },
 };
 
 /** The settings of the timestamp stories with hybrid logical clocks, the first design. */

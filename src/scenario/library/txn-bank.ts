@@ -1,7 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { DEFAULT_BANK } from '../workloads/bank.ts';
-import { FOUR_ZONES, defineStory } from './story.ts';
+import { FOUR_ZONES, defineStory, STORY_CONFIG, OPTIMISTIC_BANK } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
 /** The story in which money moves between records of one table while its Regions split and change leaders. */
@@ -15,10 +13,10 @@ export const txnBankStory = defineStory({
   untilUs: 20 * US_PER_S,
   stopWhenDrained: true,
   cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES, splitKeys: ['t1_r3', 't1_r7'] },
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [
     {
-      ...DEFAULT_BANK,
+      ...OPTIMISTIC_BANK,
       kind: 'bank',
       id: 'bank',
       threads: 6,

@@ -1,7 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
-import { DEFAULT_BANK } from '../workloads/bank.ts';
-import { FOUR_ZONES, defineStory } from './story.ts';
+import { FOUR_ZONES, defineStory, STORY_CONFIG, OPTIMISTIC_BANK } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
 /** The story of a client that dies after locking its keys, but before it commits. */
@@ -17,10 +15,10 @@ export const txnLockHoldsResolvedTsStory = defineStory({
   cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES, splitKeys: ['t1_r4'] },
   // The rule by which captures resolve old locks is off here. It has its own story, `stuck-lock`.
   rules: { off: ['R-RESOLVE-STUCK-LOCKS'] },
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   workload: [
     {
-      ...DEFAULT_BANK,
+      ...OPTIMISTIC_BANK,
       kind: 'bank',
       id: 'bank',
       threads: 8,

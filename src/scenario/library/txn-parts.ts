@@ -1,6 +1,6 @@
 import { US_PER_MS } from '../../model/time.ts';
 import type { ClusterSpec, ScenarioCommand, ScenarioDoc } from '../document/document.ts';
-import { DEFAULT_BANK } from '../workloads/bank.ts';
+import { OPTIMISTIC_BANK } from './story.ts';
 
 /** One capture, with a changefeed of all keys into a downstream cluster of one store. */
 export const RECOVERY_SITE: Pick<ClusterSpec, 'captures' | 'recovery' | 'changefeeds'> = {
@@ -17,7 +17,7 @@ type Bank = Extract<ScenarioDoc['workload'][number], { kind: 'bank' }>;
 /** Returns a bank workload that makes one transfer after another between account 0 and account 1. */
 export function twoAccountWorkload(changes: Pick<Bank, 'endAtUs'> & Partial<Bank>): Bank {
   return {
-    ...DEFAULT_BANK,
+    ...OPTIMISTIC_BANK,
     kind: 'bank',
     id: 'bank',
     threads: 1,

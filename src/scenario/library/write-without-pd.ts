@@ -1,6 +1,6 @@
 import { US_PER_S } from '../../model/time.ts';
-import { FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import { atSeconds, scriptedStory, SCRIPTED_STORY_LOAD } from './scripted-story.ts';
+import { STORY_CONFIG } from './story.ts';
 
 /** The story of tikv#12970: writes must survive a short PD outage. */
 export const writeWithoutPdStory = scriptedStory({
@@ -10,9 +10,9 @@ export const writeWithoutPdStory = scriptedStory({
     'PD is down for less than half a second under heavy writes. Each store caches a second’s worth of timestamps in several batches, so no client notices. ' +
     'Without R-BATCH-LIST it keeps only the last batch, which runs out at once, and writes fail with TsoBatchUsedUp.',
   config: {
-    ...FAST_TIMERS_CONFIG,
-    causalTs: { ...FAST_TIMERS_CONFIG.causalTs, allocAheadUs: 1 * US_PER_S },
-    ticdc: { ...FAST_TIMERS_CONFIG.ticdc, safeIntervalUs: 1 * US_PER_S },
+    ...STORY_CONFIG,
+    causalTs: { ...STORY_CONFIG.causalTs, allocAheadUs: 1 * US_PER_S },
+    ticdc: { ...STORY_CONFIG.ticdc, safeIntervalUs: 1 * US_PER_S },
   },
   workload: [
     {

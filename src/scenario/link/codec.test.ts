@@ -107,7 +107,7 @@ describe('the print of the run that the sender saw', () => {
 
   test('stands behind the moment of a story, and inside an edited run', async () => {
     expect(await linkOf(firstLight)).toMatch(/^#\/first-light\?t=0.5s&fp=[\w-]{10}$/);
-    expect(await linkOf(edited)).toMatch(/^#\/run\/v1\.[\w-]+\?t=0.5s$/);
+    expect(await linkOf(edited)).toMatch(/^#\/run\/v2\.[\w-]+\?t=0.5s$/);
     for (const scenario of [firstLight, edited])
       expect(await decodeLink(await linkOf(scenario))).toMatchObject({
         ok: true,
@@ -174,8 +174,8 @@ describe('a link that cannot be read gets one line', () => {
     ['#/first-light?t=soon', 'link: t: expected a moment such as 12.5s within the first hour, got "soon"'],
     ['#/first-light?t=100h', 'link: t: expected a moment such as 12.5s within the first hour, got "100h"'],
     ['#/first-light?sel=<b>3', 'link: sel: expected something like region:3, got "<b>3"'],
-    ['#/run/', 'link: expected #/run/v1.…, got "#/run/"'],
-    ['#/run/v9.abcd', 'link: made by a newer Raftide (v9); this one reads up to v1'],
+    ['#/run/', 'link: expected #/run/v2.…, got "#/run/"'],
+    ['#/run/v9.abcd', 'link: made by a newer Raftide (v9); this one reads up to v2'],
     ['#/run/v0.abcd', 'link: there is no version v0'],
     ['#/run/v1.', 'link: damaged or cut short: it does not unpack; ask for it again'],
     [

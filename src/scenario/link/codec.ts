@@ -32,7 +32,7 @@ import { RULES_GUARDED_BY_CHECKS } from '../rules/index.ts';
  * The decoded link of a run. A link keeps the run and the viewpoint on it apart:
  *
  *    #/first-light?seed=7&t=12.5s&sel=region:3&fp=…   a story of the library, as it is
- *    #/run/v1.<payload>?t=12.5s&sel=region:3          anything else
+ *    #/run/v2.<payload>?t=12.5s&sel=region:3          anything else
  *
  * The payload is base64url(deflate-raw(json)). The JSON is the sparse document with a checksum in front of it, ASCII only. Captions of a
  * library story are not carried: `"words": "library"` says to take them from there. `fp` is the short fingerprint of the run that the

@@ -11,7 +11,7 @@ import type { QueryParam } from './route.ts';
 const RUN = '#/run/';
 
 /**
- * Returns the link parameters of a layouts request, such as `of=three-zones,v1.PAYLOAD` and `load=raw`. A document is encoded as in the
+ * Returns the link parameters of a layouts request, such as `of=three-zones,v2.PAYLOAD` and `load=raw`. A document is encoded as in the
  * link of a run.
  */
 export async function layoutsParams(request: LayoutsRequest): Promise<Result<string[]>> {

@@ -1,9 +1,9 @@
 import { assert } from '../../base/assert.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { parseTimedCommand } from '../actions/parse-action.ts';
-import { withSlowStoreEviction } from '../document/defaults.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { parseScenario } from '../document/parse.ts';
+import { DOCUMENT_VERSION } from '../document/upgrades.ts';
 
 /** The cluster, workload and settings of a validation experiment, as somebody would write them in a document, on production timers. */
 export interface ValidationSetup {
@@ -22,7 +22,10 @@ export interface ValidationExperiment {
 
 export const EXPERIMENT_FAULT_AT_US = 10 * US_PER_S;
 
-const BANK = { kind: 'bank', id: 'bank', threads: 1, thinkUs: '500ms', sumPercent: 0, asyncCommit: true };
+const BANK = {
+  ...{ kind: 'bank', id: 'bank', threads: 1, thinkUs: '500ms', sumPercent: 0 },
+  ...{ mode: 'optimistic', onePc: false },
+};
 const READER = { kind: 'reads', id: 'reader', az: 'az-3', replicaRead: 'closest-replicas', thinkUs: '2s' };
 const upTo = (count: number) => Array.from({ length: count }, (_, i) => i);
 const storesIn = (...zones: number[]) => zones.map((zone) => ({ az: `az-${zone}` }));
@@ -106,13 +109,12 @@ export function experimentScenario(
   const commands = faults.map((line) => commandOf(faultAt, line));
   if (recovery) commands.push(commandOf(faultAt + recovery[0] * US_PER_S, recovery[1]));
   const run = { untilUs: seconds * US_PER_S, waitsUs: '2s', rate: Math.ceil(seconds / 30) };
-  const parsed = parseScenario({ v: 1, id, title, ...run, ...setup, commands });
+  const parsed = parseScenario({ v: DOCUMENT_VERSION, id, title, ...run, ...setup, commands });
   assert(parsed.ok, `the document ${id}: ${parsed.ok ? '' : parsed.error}`);
   return parsed.value;
 }
 
-/** Returns the scenario that reproduces a published measurement. Its PD evicts slow stores, as a stock one does. */
+/** Returns the scenario that reproduces a published measurement. */
 export function publishedScenario(id: string, title: string, experiment: ValidationExperiment): ScenarioDoc {
-  const scenario = experimentScenario(`published-${id}`, title, experiment, EXPERIMENT_FAULT_AT_US);
-  return { ...scenario, config: withSlowStoreEviction(scenario.config) };
+  return experimentScenario(`published-${id}`, title, experiment, EXPERIMENT_FAULT_AT_US);
 }

@@ -52,8 +52,12 @@ const writerOf = (from: string) => ({
   thinkUs: '500ms',
 });
 
-/** A setup in which each of six Regions takes two raw writes a second. */
-const STEADY: ValidationSetup = { cluster: CLUSTER, workload: ['b', 'f', 'j', 'n', 'r', 'v'].map(writerOf) };
+/** A setup in which each of six Regions takes two raw writes a second. PD evicts no slow store, as in the measured cluster. */
+const STEADY: ValidationSetup = {
+  cluster: CLUSTER,
+  workload: ['b', 'f', 'j', 'n', 'r', 'v'].map(writerOf),
+  config: { pd: { schedulers: ['joint-state-checker'] } },
+};
 
 const IDLE: ValidationSetup = {
   ...STEADY,

@@ -10,6 +10,7 @@ import {
   integerSchema,
 } from '../document/schema-parts.ts';
 import { threadCountSchema } from './parts.ts';
+import { TIDB_DEFAULTS } from '../../model/txn.ts';
 
 /** Transactions that read lists and append to them, from which Elle infers the order of versions (docs/guides/sweeps.md#client-histories). */
 export interface AppendWorkload {
@@ -57,8 +58,8 @@ export const DEFAULT_APPEND = {
   endAtUs: 0,
   thinkUs: 20 * US_PER_MS,
   lockTtlMs: 100,
-  asyncCommit: false,
-  onePc: false,
+  asyncCommit: TIDB_DEFAULTS.asyncCommit,
+  onePc: TIDB_DEFAULTS.onePc,
 } as const;
 
 export const appendSchema = strictObjectSchema({

@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import type { ClusterName } from '../../model/ids.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import { TXN_MODES } from '../../model/txn.ts';
+import { TXN_MODES, TIDB_DEFAULTS } from '../../model/txn.ts';
 import type { TxnMode } from '../../model/txn.ts';
 import {
   booleanSchema,
@@ -69,9 +69,7 @@ export const DEFAULT_BANK = {
   thinkUs: 20 * US_PER_MS,
   sumPercent: 20,
   lockTtlMs: 3_000,
-  asyncCommit: false,
-  onePc: false,
-  mode: 'optimistic',
+  ...TIDB_DEFAULTS,
   keepAlive: false,
   noteBytes: 0,
 } as const;

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { US_PER_MS } from '../../model/time.ts';
-import { TXN_MODES } from '../../model/txn.ts';
+import { TXN_MODES, TIDB_DEFAULTS } from '../../model/txn.ts';
 import type { TxnMode } from '../../model/txn.ts';
 import {
   filterRulesSchema,
@@ -59,9 +59,7 @@ export const DEFAULT_JOURNAL = {
   thinkUs: 40 * US_PER_MS,
   reloadUs: 100 * US_PER_MS,
   lockTtlMs: 500,
-  asyncCommit: false,
-  onePc: false,
-  mode: 'optimistic',
+  ...TIDB_DEFAULTS,
 } as const;
 
 export const journalSchema = strictObjectSchema({

@@ -1,6 +1,5 @@
-import { FAST_TIMERS_CONFIG } from '../../document/defaults.ts';
 import { atSeconds, SCRIPTED_STORY_LOAD } from '../scripted-story.ts';
-import { scenarioFromDefinition } from '../story.ts';
+import { scenarioFromDefinition, STORY_CONFIG } from '../story.ts';
 import { IDLE_READ_WORKLOAD } from './basics-turns.ts';
 
 /**
@@ -8,7 +7,7 @@ import { IDLE_READ_WORKLOAD } from './basics-turns.ts';
  * with an election or a merge adds a complication.
  */
 const PLAIN = {
-  config: FAST_TIMERS_CONFIG,
+  config: STORY_CONFIG,
   untilUs: atSeconds(8),
   rate: 0.2,
 };

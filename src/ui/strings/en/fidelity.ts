@@ -110,7 +110,7 @@ export const fidelityStringsEn = {
       ],
       balancing: [
         'Balancing',
-        'PD’s schedulers (balance-leader, balance-region, hot-region, evict-slow-store) and checkers (placement rules, merge, joint state) use the real tolerances and limits, and are off unless you or a story turn them on. There are no witnesses, and Regions with learners are not merged.',
+        'PD’s schedulers (balance-leader, balance-region, hot-region, evict-slow-store) and checkers (placement rules, merge, joint state) use the real tolerances and limits, and most are off unless you or a story turn them on. A new scenario evicts slow stores. There are no witnesses, and Regions with learners are not merged.',
       ],
       yourOwnCluster: [
         'Your own cluster',

@@ -21,7 +21,7 @@ export const fidelityStringsZh: Pick<Strings, 'fidelityNotes'> = {
       ],
       followerReplication: [
         'Follower Replication',
-        'TiKV 未曾发布的一项提案，默认关闭，可由故事或手动开启。leader 向每个可用区只发送一份日志，再由 agent 在区内转发。快照可来自 leader、agent 或最近的 peer。专用 store 上的 learner 代表 TiFlash；这类 store 丢失后，PD 不会补充副本。',
+        'TiKV 未曾发布的一项提案，大多默认关闭，可由故事或手动开启。新建的场景会驱逐慢 store 上的 leader。leader 向每个可用区只发送一份日志，再由 agent 在区内转发。快照可来自 leader、agent 或最近的 peer。专用 store 上的 learner 代表 TiFlash；这类 store 丢失后，PD 不会补充副本。',
       ],
       replicaReads: [
         'Follower Read 和 Stale Read',
