@@ -1,5 +1,6 @@
 import { US_PER_S } from '../../model/time.ts';
 import type { RegionSpec, ScenarioDoc, StoreSpec } from '../../scenario/document/document.ts';
+import { IMPORTED_EVICTION_AT } from '../../scenario/document/imported-state.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
 import { isStoreDead, isStoreDown, replicaStoresOf, missingZonesNote, zoneOfStore } from '../cluster.ts';
@@ -84,9 +85,8 @@ export function scenarioOfImportedCluster(
     splitKeys,
     zones.areOwn ? idOf : null,
   );
-  // When a planned change is simulated, Down stores count as down from the start. The plan includes repairing their replicas, so PD must
-  // not wait for max-store-down-time again.
-  const down = plan === undefined ? [] : idsOf(listed.filter((store) => isStoreDown(store, imported)));
+  // Down stores count as down from the start: PD has already waited for max-store-down-time, and moves nothing to them.
+  const down = idsOf(listed.filter((store) => isStoreDown(store, imported)));
   const disks = simulatedDisksOf(imported, groups);
   const usual = systemConfigOfCluster(imported, groups.length);
   const {
@@ -127,7 +127,7 @@ export function scenarioOfImportedCluster(
     commands: [
       ...kills(0, here(dead)),
       ...planned,
-      ...here(imported.evicted).map((store) => ({ at: 0.9 * FIRST_PD_ROUND_US, do: 'evictLeader', store })),
+      ...here(imported.evicted).map((store) => ({ at: IMPORTED_EVICTION_AT, do: 'evictLeader', store })),
       ...(outage === undefined ? [] : outageCommands(outage, zones, dead, here)),
     ],
     beats: importedRunCaptions(

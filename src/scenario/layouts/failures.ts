@@ -5,6 +5,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import { citiesOf } from '../document/cities.ts';
 import { roundTripUs } from '../document/distances.ts';
 import type { ScenarioDoc } from '../document/document.ts';
+import { deadStoresOf } from '../document/imported-state.ts';
 import { writesToTikv } from '../../model/sink-uri.ts';
 
 /** The kinds of failures that a layout is tested against, in the order of the table's rows. */
@@ -40,6 +41,7 @@ export interface LayoutFailure {
 export function possibleFailuresOf(layout: ScenarioDoc): LayoutFailure[] {
   const { azs, stores, clientAz, changefeeds } = layout.cluster;
   const cities = citiesOf(layout);
+  const dead = deadStoresOf(layout);
   const alone = (id: ZoneId) => ({ id, zones: [id] });
   const failure = (
     prefix: string,
@@ -57,7 +59,7 @@ export function possibleFailuresOf(layout: ScenarioDoc): LayoutFailure[] {
   const cityPairs = pairsOf(cities);
   return [
     ...azs
-      .filter(({ id }) => stores.some(({ az }) => az === id))
+      .filter(({ id }) => stores.some(({ az }, i) => az === id && !dead.includes(i + 1)))
       .map(({ id }) => failure('store', 'store', alone(id))),
     ...azs.map(({ id }) => failure('zone', 'zone', alone(id))),
     ...cities.map((city) => failure('city', 'city', city)),
@@ -107,7 +109,7 @@ export function failureActionsOf(
         ({ cluster, az, health }) => cluster === 'upstream' && here.includes(az) && health === 'up',
       );
       return own
-        .sort((a, b) => b.leaders - a.leaders)
+        .sort((a, b) => regionsNeeding(layout, b.id) - regionsNeeding(layout, a.id) || b.leaders - a.leaders)
         .slice(0, 1)
         .map(({ process }) => ({ do: 'kill', process }));
     }
@@ -129,6 +131,14 @@ export function failureActionsOf(
     case 'capture':
       return [{ do: 'kill', process: 'cdc-owner' }];
   }
+}
+
+/** Counts the Regions of an imported cluster that have no majority of live voters without `store`. */
+function regionsNeeding(layout: ScenarioDoc, store: number): number {
+  const lost = [store, ...deadStoresOf(layout)];
+  return (layout.cluster.regions ?? []).filter(
+    ({ voters }) => 2 * voters.filter((id) => !lost.includes(id)).length <= voters.length,
+  ).length;
 }
 
 /** Returns the application's zone, or the nearest surviving zone if that is lost. */

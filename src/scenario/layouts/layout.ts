@@ -2,6 +2,7 @@ import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import { DEFAULT_CONFIG, DEFAULT_RUN, FAST_TIMERS_CONFIG } from '../document/defaults.ts';
 import type { ChangefeedSpec, ClusterSpec, RegionSpec, ScenarioDoc } from '../document/document.ts';
+import { deadStoresOf, isImportedState } from '../document/imported-state.ts';
 import { LIMITS } from '../document/limits.ts';
 import type { SystemConfig } from '../../model/config.ts';
 import { withTimers } from '../document/with-timers.ts';
@@ -14,7 +15,7 @@ const REGIONS = 6;
 
 /**
  * Reduces a document to a layout: its servers and settings on production timers, without its workload, script, Regions and switched rules.
- * An imported cluster keeps one Region for each distinct placement of replicas over zones.
+ * An imported cluster keeps one Region for each distinct placement of replicas over zones, and its dead stores stay dead.
  */
 export function reduceToLayout(scenario: ScenarioDoc): Result<ScenarioDoc> {
   const { id, title, cluster, config } = scenario;
@@ -22,7 +23,8 @@ export function reduceToLayout(scenario: ScenarioDoc): Result<ScenarioDoc> {
   if (problem !== null) return fail(problem);
   const { regions: _, streaming: __, tables: ___, ...places } = cluster;
   const isPasted = isImportedLayout(scenario);
-  const regions = isPasted ? regionsToKeep(cluster) : null;
+  const dead = deadStoresOf(scenario);
+  const regions = isPasted ? regionsToKeep(cluster, dead) : null;
   if (regions !== null && regions.length > LIMITS.workloads)
     return fail(
       `its replicas lie over its zones in ${regions.length} ways; expected at most ${LIMITS.workloads}`,
@@ -49,10 +51,10 @@ export function reduceToLayout(scenario: ScenarioDoc): Result<ScenarioDoc> {
       ...(placement?.rules && { placement: { ...placement, rules: placement.rules.filter(isOverAllKeys) } }),
     },
     config: isPasted ? pastedConfig(config) : withTimers(scenario, 'real').config,
-    // A store that is down in the imported cluster is down in every run.
-    commands: cluster.stores.flatMap(({ down }, i) =>
-      down === true ? [{ at: 0, do: 'kill', process: `store-${i + 1}` } as const] : [],
-    ),
+    commands: [
+      ...dead.map((store) => ({ at: 0, do: 'kill', process: `store-${store}` }) as const),
+      ...scenario.commands.filter((each) => each.do !== 'kill' && isImportedState(cluster, each)),
+    ],
   });
 }
 
@@ -111,12 +113,12 @@ function overAllKeys({ id, spans, sink, redo, syncpointIntervalUs }: ChangefeedS
 
 /**
  * Picks which of an imported cluster's Regions a layout keeps: one for each distinct placement, and then more up to the default number,
- * preferring Regions with different leader stores.
+ * preferring Regions with different leader stores. A replica on a dead store is in no zone.
  */
-function regionsToKeep({ regions = [], stores }: ClusterSpec): RegionSpec[] {
+function regionsToKeep({ regions = [], stores }: ClusterSpec, dead: readonly number[]): RegionSpec[] {
   const zonesOf = (ids: readonly number[]) =>
     ids
-      .map((id) => stores[id - 1]?.az ?? '')
+      .map((id) => (dead.includes(id) ? '' : (stores[id - 1]?.az ?? '')))
       .sort()
       .join();
   const firstOfEach = (keyOf: (region: RegionSpec) => string | number) =>
