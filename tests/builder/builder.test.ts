@@ -7,7 +7,7 @@ import { latencyOf } from '../../src/model/journal.ts';
 import { REPLICA_READS } from '../../src/model/reads.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import { upstreamCities } from '../../src/scenario/builder/cities.ts';
-import { upstreamZones } from '../../src/scenario/builder/distances.ts';
+import { distanceTo, upstreamZones } from '../../src/scenario/builder/distances.ts';
 import { applyEdit, type ScenarioEdit, editRefusalOf } from '../../src/scenario/builder/edits.ts';
 import { CHANGEFEED_TARGETS } from '../../src/scenario/builder/changefeeds.ts';
 import { WORKLOAD_PRESETS } from '../../src/scenario/builder/load.ts';
@@ -16,10 +16,12 @@ import { SERVER_KINDS } from '../../src/scenario/builder/servers.ts';
 import { roundTripUs } from '../../src/scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { parseScenario } from '../../src/scenario/document/parse.ts';
+import { setScenarioFields } from '../../src/scenario/document/set-fields.ts';
 import { sinkWarnings } from '../../src/scenario/document/sinks.ts';
 import { omitDefaults } from '../../src/scenario/document/omit-defaults.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { decodeLink, encodeLink } from '../../src/scenario/link/codec.ts';
+import { proposedValues, suggestFieldToVary, variableFieldsOf } from '../../src/scenario/trade-off/fields.ts';
 import { readWorkloadsOf } from '../../src/scenario/workloads/traits.ts';
 import { drawsOf } from '../matrix.ts';
 
@@ -277,4 +279,32 @@ describe('edits', () => {
       omitDefaults({ ...story, id: 'my-scenario', basedOn: story.id, title: 'Mine', shows: '', beats: [] }),
     );
   });
+});
+
+describe('the recovery site', () => {
+  const start = newScenario('');
+
+  test('goes with the downstream cluster, and comes back with it', () => {
+    const toKafka = edited(start, { do: 'target', changefeed: 'cf-1', target: 'kafka' });
+    expect(toKafka.cluster.azs.map(({ id }) => id)).toEqual(['az-1', 'az-2', 'az-3']);
+    expect(edited(toKafka, { do: 'target', changefeed: 'cf-1', target: 'tikv' }).cluster).toEqual(
+      start.cluster,
+    );
+  });
+
+  test('is as far away as its wire says', () => {
+    expect(distanceTo(start, ['dr'])).toBe(2 * start.config.net.crossClusterUs);
+    for (const us of [2 * MS, 100 * MS])
+      expect(distanceTo(edited(start, { do: 'moveZone', zone: 'dr', us }), ['dr'])).toBe(us);
+  });
+});
+
+test('Trade-off varies a typed distance', () => {
+  const typed = edited(newScenario(''), { do: 'distance', between: ['az-1', 'az-3'], us: 40 * MS });
+  const field = suggestFieldToVary(typed, variableFieldsOf(typed));
+  const roundTrips = proposedValues(typed, field).map((value) => {
+    const run = setScenarioFields(typed, [`${field.path}=${value}`]);
+    return run.ok ? roundTripUs(run.value, 'az-1', 'az-3') / MS : run.error;
+  });
+  expect(roundTrips).toEqual([10, 20, 40, 50, 100, 200]);
 });

@@ -7,9 +7,10 @@ import type { ChangefeedSpec, ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import { runsOnUpstreamCluster, writesRawKeys, writesRows } from '../workloads/traits.ts';
 import { moveZoneToCity, hasCityNames } from './cities.ts';
-import { RECOVERY_ZONE } from './distances.ts';
+import { RECOVERY_ZONE, shownZones } from './distances.ts';
 import { withFieldChanges, type EditResult, type EditRefusal, withClusterChanges } from './refusal.ts';
 import { replaceCommands } from './renaming.ts';
+import { removeZone } from './servers.ts';
 
 export const CHANGEFEED_TARGETS = ['tikv', 'kafka', 's3', 'mysql'] as const satisfies readonly SinkKind[];
 export type ChangefeedTargetKind = (typeof CHANGEFEED_TARGETS)[number];
@@ -169,7 +170,7 @@ function sinkUri(target: ChangefeedTargetKind, id: string, hasRows: boolean): st
 
 /**
  * Adds the downstream cluster with the first changefeed that writes to it. Removes it with the last one, along with the workload that ran
- * there.
+ * there, and its site if that is left empty.
  */
 function withSecondCluster(scenario: ScenarioDoc, before: ScenarioDoc): EditResult {
   const needs = ({ cluster }: ScenarioDoc) =>
@@ -180,7 +181,7 @@ function withSecondCluster(scenario: ScenarioDoc, before: ScenarioDoc): EditResu
     ...scenario,
     workload: scenario.workload.filter((spec) => isTwoWay || runsOnUpstreamCluster(spec)),
   };
-  if (!needs(scenario)) return needs(before) ? withClusterChanges(next, { recovery: null }) : next;
+  if (!needs(scenario)) return needs(before) ? withoutSecondCluster(next) : next;
   if (recovery !== null) return next;
   const hasSite = zones.some(({ id }) => id === RECOVERY_ZONE.id);
   if (!hasSite && zones.length >= LIMITS.azs) return 'limit';
@@ -189,6 +190,14 @@ function withSecondCluster(scenario: ScenarioDoc, before: ScenarioDoc): EditResu
     recovery: { stores: 1, replicas: 1, az: RECOVERY_ZONE.id },
   });
   return hasSite || !hasCityNames(scenario) ? added : moveZoneToCity(added, RECOVERY_ZONE.id, null);
+}
+
+function withoutSecondCluster(scenario: ScenarioDoc): EditResult {
+  const next = withClusterChanges(scenario, { recovery: null });
+  const isSite = ({ id }: { id: string }) => id === RECOVERY_ZONE.id;
+  return next.cluster.azs.some(isSite) && !shownZones(next).some(isSite)
+    ? removeZone(next, RECOVERY_ZONE.id)
+    : next;
 }
 
 function withChangefeed(

@@ -6,7 +6,7 @@ import { roundTripUs } from '../document/distances.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { LIMITS } from '../document/limits.ts';
 import { failureActionsOf, possibleFailuresOf, losesUpstreamCluster } from '../layouts/failures.ts';
-import { withDistances, upstreamZones } from './distances.ts';
+import { allowDistance, withDistances, upstreamZones } from './distances.ts';
 import { type EditResult, withClusterChanges } from './refusal.ts';
 
 /** The round trip to a newly added city: the same as between the first two cities of the preset layouts. */
@@ -76,7 +76,7 @@ export function setCityDistance(scenario: ScenarioDoc, city: string, us: number)
   const { clientAz: clientZone } = named.cluster;
   const inside = zonesIn(named, city);
   const home = zonesIn(named, cityOfZone(named, clientZone));
-  return withDistances(named, (a, b) => {
+  return withDistances(allowDistance(named, inside, us), (a, b) => {
     if (inside.includes(a) === inside.includes(b)) return roundTripUs(scenario, a, b);
     const other = inside.includes(a) ? b : a;
     return home.includes(other) ? us : Math.max(us, roundTripUs(scenario, clientZone, other));

@@ -40,6 +40,29 @@ export function shownZones(scenario: ScenarioDoc): ClusterSpec['azs'] {
   );
 }
 
+/** True if `zones` hold the downstream cluster and nothing of the upstream one. */
+function isDownstreamSite({ cluster }: ScenarioDoc, zones: readonly ZoneId[]): boolean {
+  return (
+    cluster.recovery !== null &&
+    zones.includes(cluster.recovery.az) &&
+    !upstreamZones(cluster).some(({ id }) => zones.includes(id))
+  );
+}
+
+/** Returns the round trip from the clients' zone to the nearest of `zones`. Two clusters are at least `config.net.crossClusterUs` apart. */
+export function distanceTo(scenario: ScenarioDoc, zones: readonly ZoneId[]): number {
+  const nearest = Math.min(...zones.map((zone) => roundTripUs(scenario, scenario.cluster.clientAz, zone)));
+  return Math.max(nearest, isDownstreamSite(scenario, zones) ? 2 * scenario.config.net.crossClusterUs : 0);
+}
+
+/** Lowers the least distance between clusters, if it would keep `zones` further away than the round trip `us`. */
+export function allowDistance(scenario: ScenarioDoc, zones: readonly ZoneId[], us: number): ScenarioDoc {
+  if (!isDownstreamSite(scenario, zones)) return scenario;
+  const { config } = scenario;
+  const crossClusterUs = Math.min(config.net.crossClusterUs, Math.floor(us / 2));
+  return { ...scenario, config: { ...config, net: { ...config.net, crossClusterUs } } };
+}
+
 /** Sets the round trip of every pair of zones to `distance`, and stores those that differ from the default `config.net.crossAzUs`. */
 export function withDistances(
   scenario: ScenarioDoc,
@@ -65,7 +88,7 @@ export function setDistance(scenario: ScenarioDoc, pair: readonly ZoneId[], us: 
 export function setZoneDistance(scenario: ScenarioDoc, zone: ZoneId, us: number): ScenarioDoc {
   const { clientAz: clientZone } = scenario.cluster;
   const own = upstreamZones(scenario.cluster).map(({ id }) => id);
-  return withDistances(scenario, (a, b) => {
+  return withDistances(allowDistance(scenario, [zone], us), (a, b) => {
     const other = a === zone ? b : a;
     if ((a !== zone && b !== zone) || !own.includes(other)) return roundTripUs(scenario, a, b);
     return other === clientZone ? us : Math.max(us, roundTripUs(scenario, clientZone, other));

@@ -10,6 +10,7 @@ import { readsProblem, type ReadsWorkload } from '../workloads/reads.ts';
 import { firstBankWorkload, readWorkloadsOf, nonReadWorkloadsOf } from '../workloads/traits.ts';
 import { DEFAULT_YCSB } from '../workloads/ycsb.ts';
 import { fitChangefeedsToWorkload } from './changefeeds.ts';
+import { divideRanges, resampleRegions } from './placed-regions.ts';
 import { withFieldChanges, type EditResult, withClusterChanges } from './refusal.ts';
 import { replaceCommands } from './renaming.ts';
 
@@ -153,13 +154,18 @@ export function setReadPercent(scenario: ScenarioDoc, percent: number): EditResu
   return withFirst(scenario, { ...spec, readPercent: percent, deletePercent });
 }
 
-/** Splits the keys of the first workload evenly into `count` Regions. A bank gets at least one account for each Region. */
+/** Divides the load of the first workload among `count` Regions. A bank gets at least one account for each Region. */
 export function setRegionCount(scenario: ScenarioDoc, count: number): EditResult {
   if (count < 1 || count > LIMITS.regions) return 'limit';
   const [first] = nonReadWorkloadsOf(scenario);
+  if (first?.kind === 'ranges') return divideRanges(scenario, first, count);
   const spec = first?.kind === 'bank' ? { ...first, accounts: Math.max(first.accounts, count) } : first;
   const splitKeys = Array.from({ length: count - 1 }, (_, i) => boundaryOf(spec, i + 1, count));
-  const next = withClusterChanges(scenario, { splitKeys, regions: undefined });
+  const { regions } = scenario.cluster;
+  const next = withClusterChanges(scenario, {
+    splitKeys,
+    regions: regions && resampleRegions(regions, count),
+  });
   return spec === undefined ? next : withFirst(next, spec);
 }
 

@@ -6,6 +6,7 @@ import { cityOfZone, unusedCityName, moveZoneToCity, withCityNames } from './cit
 import { withDistances, upstreamZones } from './distances.ts';
 import { withFieldChanges, type EditResult, withClusterChanges } from './refusal.ts';
 import { renamingAfterRemoval, applyRenaming } from './renaming.ts';
+import { refitRegions } from './placed-regions.ts';
 
 /** The kinds of servers that the scenario editor can add. A `learner` is a store that holds a learner of every Region. */
 export const SERVER_KINDS = ['store', 'learner', 'capture', 'pd'] as const;
@@ -133,7 +134,7 @@ export function setReplicas(scenario: ScenarioDoc, replicas: number): EditResult
   if (replicas > votingStores(scenario.cluster.stores).length) return 'too-few-stores';
   // Reset PD's `maxReplicas`, in which an imported cluster also has its number of replicas.
   const config = { ...scenario.config, pd: { ...scenario.config.pd, maxReplicas: 0 } };
-  return withClusterChanges({ ...scenario, config }, { replicas, regions: undefined });
+  return refitRegions(withClusterChanges({ ...scenario, config }, { replicas }), (id) => id, replicas);
 }
 
 /** Sets the zone that should have the leaders; null lets them be anywhere. */
@@ -151,11 +152,12 @@ function removeStores(scenario: ScenarioDoc, isRemoved: (index: number) => boole
   const voting = votingStores(stores);
   if (voting.length < replicas) return 'too-few-stores';
   const names = renamingAfterRemoval(scenario.cluster.stores.length, isRemoved, (i) => `store-${i + 1}`);
-  return withClusterChanges(applyRenaming(scenario, names), {
+  const next = withClusterChanges(applyRenaming(scenario, names), {
     stores,
-    regions: undefined,
     leaderAz: voting.some(({ az: zone }) => zone === leaderZone) ? leaderZone : undefined,
   });
+  const left = scenario.cluster.stores.flatMap((_, i) => (isRemoved(i) ? [] : i + 1));
+  return refitRegions(next, (id) => (left.includes(id) ? left.indexOf(id) + 1 : null));
 }
 
 function removeCaptures(scenario: ScenarioDoc, isRemoved: (index: number) => boolean): EditResult {

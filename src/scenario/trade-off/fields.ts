@@ -7,6 +7,7 @@ import { formatAction, formatSeconds } from '../actions/index.ts';
 import { isCaptureFaultOrRepair } from '../document/baselines.ts';
 import { isContinueRunCommand } from '../document/continuation.ts';
 import type { ScenarioDoc } from '../document/document.ts';
+import { isImportedState } from '../document/imported-state.ts';
 import { setScenarioFields } from '../document/set-fields.ts';
 import meanings from './meanings.json' with { type: 'json' };
 import { variableSinkUriParams } from './sink-fields.ts';
@@ -35,6 +36,14 @@ const ROUND = Array.from({ length: 13 }, (_, zeros) =>
 ).flat();
 
 export function variableFieldsOf({ config, workload, cluster, commands }: ScenarioDoc): VariableField[] {
+  const { azs: zones, distances = [] } = cluster;
+  const roundTrips = distances.map(({ roundTripUs }, i) => ({
+    path: `cluster.distances.${i}.roundTripUs`,
+    value: roundTripUs,
+    meaning: 'The distance between two zones: twice the latency of a message.',
+  }));
+  // If every pair of zones has its own distance, the default one has no effect.
+  const hasAllPairs = distances.length > 0 && 2 * distances.length === zones.length * (zones.length - 1);
   const settings = Object.entries(SETTINGS).flatMap(([group, all]) =>
     Object.entries<Setting<unknown>>(all)
       .filter(([, { kind }]) => kind.type !== 'some')
@@ -47,7 +56,8 @@ export function variableFieldsOf({ config, workload, cluster, commands }: Scenar
   );
   const of = (kind: string) => (name: string) => MEANINGS[`${kind}.${name}`] ?? '';
   return [
-    ...settings,
+    ...roundTrips,
+    ...settings.filter(({ path }) => !hasAllPairs || path !== 'config.net.crossAzUs'),
     ...workload.flatMap((spec, i) => numbersIn(spec, `workload.${i}`, of(spec.kind))),
     ...cluster.changefeeds.flatMap((spec, i) =>
       numbersIn(spec, `cluster.changefeeds.${i}`, of('changefeeds')),
@@ -56,7 +66,9 @@ export function variableFieldsOf({ config, workload, cluster, commands }: Scenar
       numbersIn(spec, `cluster.streaming.${i}`, of('streaming')),
     ),
     ...commands.flatMap((command, i) =>
-      isContinueRunCommand(command) ? [] : numbersIn(command, `commands.${i}`, () => formatAction(command)),
+      isContinueRunCommand(command) || isImportedState(cluster, command)
+        ? []
+        : numbersIn(command, `commands.${i}`, () => formatAction(command)),
     ),
   ];
 }
@@ -185,12 +197,14 @@ export function addFieldPathHintToError(
  * or load depends on.
  */
 export function suggestFieldToVary(
-  { commands }: ScenarioDoc,
+  { cluster, commands }: ScenarioDoc,
   fields: readonly VariableField[],
 ): VariableField {
-  const failure = commands.findLast((each) => each.do === 'kill' || each.do === 'pause');
+  const failure = commands.findLast(
+    (each) => (each.do === 'kill' || each.do === 'pause') && !isImportedState(cluster, each),
+  );
   const timeout = failure && (isCaptureFaultOrRepair(failure) ? '.sessionTtlUs' : '.electionTicks');
-  const [field] = [timeout ?? [], '.syncpointIntervalUs', '.rowUs', '.crossAzUs']
+  const [field] = [timeout ?? [], '.syncpointIntervalUs', '.rowUs', '.roundTripUs', '.crossAzUs']
     .flat()
     .flatMap((name) => fields.filter(({ path }) => path.endsWith(name)));
   return must(field, 'a setting');

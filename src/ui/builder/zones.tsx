@@ -4,12 +4,11 @@ import type { ZoneRow, Frame, PeerRow } from '../../model/frame.ts';
 import { captureProcess, type StoreId } from '../../model/ids.ts';
 import { citiesOfZones, cityOfZone } from '../../scenario/builder/cities.ts';
 import { cityPlacementOf } from '../../scenario/builder/city-rules.ts';
-import { shownZones, upstreamZones } from '../../scenario/builder/distances.ts';
+import { distanceTo, shownZones, upstreamZones } from '../../scenario/builder/distances.ts';
 import { zoneOfReader } from '../../scenario/builder/readers.ts';
 import { pdZones, SERVER_KINDS } from '../../scenario/builder/servers.ts';
 import type { ScenarioEdit } from '../../scenario/builder/edits.ts';
 import type { City } from '../../scenario/document/cities.ts';
-import { roundTripUs } from '../../scenario/document/distances.ts';
 import { readWorkloadsOf } from '../../scenario/workloads/traits.ts';
 import { ROUND_TRIP_STEPS_US } from './value-steps.ts';
 import { formatRoundTrip } from '../strings/format.ts';
@@ -112,7 +111,7 @@ function Line({ name, zones, edit, children }: LineProps) {
   const isHome = zones.includes(clientZone);
   const { input, shown, share } = useSlider({
     steps: ROUND_TRIP_STEPS_US,
-    value: Math.min(...zones.map((zone) => roundTripUs(scenario, clientZone, zone))),
+    value: distanceTo(scenario, zones),
     words: formatRoundTrip,
     edit,
   });

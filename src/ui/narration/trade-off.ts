@@ -23,6 +23,8 @@ import { comparisonSideIdOf } from '../subjects/design-comparison.ts';
 import { formatMetric } from './format-metric.ts';
 import type { MetricComparison } from '../strings/en/trade-off.ts';
 import { marked } from '../strings/marked.ts';
+import { zoneNameIn } from '../base/zone-name.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
 
 /** The state of a trade-off plot, which varies one setting over several runs: the planned runs, the results so far, and the selected point. */
 export interface TradeOffCurves {
@@ -49,15 +51,18 @@ export function pointsAtSelectedValue(curves: TradeOffCurves): TradeOffPointWith
 }
 
 /** Returns the display name of a scenario field; '' if the field is known only by its path. */
-export function nameOfField(path: string): string {
+export function nameOfField({ cluster }: ScenarioDoc, path: string): string {
+  const pair = cluster.distances?.[Number(/^cluster\.distances[.[](\d+)/.exec(path)?.[1])]?.between;
+  const [a = '', b = ''] = pair?.map((zone) => zoneNameIn(cluster, zone)) ?? [];
+  if (pair !== undefined) return say.tradeOff.roundTrip(a, b);
   const names: Readonly<Record<string, string>> = say.tradeOff.fields;
   return names[path.replaceAll(/\.\d+|\[\d+\]/g, '')] ?? '';
 }
 
-export function nameOfSetting({ dial, over: [path = ''] }: VaryPlan): string {
+export function nameOfSetting({ dial, over: [path = ''], runs: [run] }: VaryPlan): string {
   return dial
     ? say.tradeOff.dials[dial].setting
-    : nameOfField(path) || path.replace(/^config\.|.*\.sink\./, '');
+    : (run && nameOfField(run, path)) || path.replace(/^config\.|.*\.sink\./, '');
 }
 
 export function formatSettingValue({ dial: id, values }: VaryPlan, value: string): string {

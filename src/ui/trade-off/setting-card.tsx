@@ -81,6 +81,7 @@ export function SettingCard({
         <span>{words.vary}</span>
         <FieldSearch
           fields={fields}
+          nameOf={(each) => nameOfField(scenario, each)}
           shown={dial ? nameOfSetting(dial) : path}
           onChoose={(field) =>
             setRequest({ ...requestFor(scenario, field), figures: request.figures, against: request.against })
@@ -160,10 +161,12 @@ function SaveCsv({ plan, answers }: TradeOffState) {
 /** A search box for the setting to vary. It shows the chosen setting until a click or a key starts a search. */
 function FieldSearch({
   fields,
+  nameOf,
   shown,
   onChoose,
 }: {
   fields: readonly VariableField[];
+  nameOf: (path: string) => string;
   shown: string;
   onChoose: (field: VariableField) => void;
 }) {
@@ -183,7 +186,7 @@ function FieldSearch({
       <Command.List hidden={query === null} onMouseDown={(event) => event.preventDefault()}>
         <Command.Empty>{words.nothing}</Command.Empty>
         {query !== null &&
-          searchFields(fields, query, nameOfField).map((field) => (
+          searchFields(fields, query, nameOf).map((field) => (
             <Command.Item
               key={field.path}
               value={field.path}
@@ -192,7 +195,7 @@ function FieldSearch({
                 onChoose(field);
               }}
             >
-              <b>{nameOfField(field.path) || field.path}</b>
+              <b>{nameOf(field.path) || field.path}</b>
               <small>{field.meaning}</small>
             </Command.Item>
           ))}

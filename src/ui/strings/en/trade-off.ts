@@ -93,6 +93,7 @@ export const tradeOffStringsEn = {
       othersAgeMs: 'Other views’ worst age',
       logKeptBytes: 'Log kept',
     },
+    roundTrip: (a: string, b: string) => `the round trip between ${a} and ${b}`,
     fields: {
       'config.ticdc.sessionTtlUs': 'a capture’s lease',
       'config.raft.electionTicks': 'the election timeout in ticks',

@@ -92,6 +92,7 @@ export const tradeOffStringsZh: TranslationOf<typeof english> = {
       othersAgeMs: '其余视图的最大延迟',
       logKeptBytes: '保留的日志',
     },
+    roundTrip: (a, b) => `${a} 与 ${b} 之间的往返时延`,
     fields: {
       'config.ticdc.sessionTtlUs': 'capture 租约',
       'config.raft.electionTicks': '选举超时（tick 数）',

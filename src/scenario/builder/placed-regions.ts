@@ -1,0 +1,142 @@
+import { must } from '../../base/assert.ts';
+import type { StoreId } from '../../model/ids.ts';
+import type { RegionSpec, ScenarioDoc } from '../document/document.ts';
+import { deadStoresOf } from '../document/imported-state.ts';
+import type { RangesWorkload } from '../workloads/ranges.ts';
+import { type EditResult, withClusterChanges, withFieldChanges } from './refusal.ts';
+
+/** Edits of a cluster whose Regions are placed one by one, as an imported cluster's are. Replicas that an edit does not concern stay put. */
+
+interface LoadedRegion {
+  readonly start: string;
+  readonly spec: RegionSpec | undefined;
+  /** The workload's keys in the Region, in order, each with its share of the load. */
+  readonly keys: readonly (readonly [key: string, weight: number])[];
+  readonly load: number;
+}
+
+function loaded(start: string, spec: RegionSpec | undefined, keys: LoadedRegion['keys']): LoadedRegion {
+  return { start, spec, keys, load: keys.reduce((sum, [, weight]) => sum + weight, 0) };
+}
+
+/** Reaches `count` Regions as PD would: by splitting the busiest Region where its load is halved, or by merging the idlest neighbours. */
+export function divideRanges(scenario: ScenarioDoc, workload: RangesWorkload, count: number): EditResult {
+  const regions = regionsUnder(scenario, workload);
+  while (regions.length < count) {
+    const busiest = indexOfLeast(regions.map(({ keys, load }) => (keys.length > 1 ? -load : 0)));
+    const region = must(regions[busiest], 'a Region');
+    if (region.keys.length < 2) return 'limit';
+    regions.splice(busiest, 1, ...halves(region));
+  }
+  while (regions.length > count) {
+    const idlest = indexOfLeast(regions.slice(1).map(({ load }, i) => load + (regions[i]?.load ?? 0)));
+    const [left, right] = [must(regions[idlest], 'a Region'), must(regions[idlest + 1], 'its neighbour')];
+    regions.splice(idlest, 2, merged(left, right));
+  }
+  return withClusterChanges(scenario, {
+    splitKeys: regions.slice(1).map(({ start }) => start),
+    regions: scenario.cluster.regions && regions.flatMap(({ spec }) => spec ?? []),
+  });
+}
+
+function regionsUnder({ cluster }: ScenarioDoc, { ranges, threads }: RangesWorkload): LoadedRegion[] {
+  const suffixes = Array.from({ length: threads }, (_, thread) => `!${thread}`).sort();
+  const weights = new Map<string, number>();
+  for (const { from, puts, gets } of ranges) weights.set(from, (weights.get(from) ?? 0) + puts + gets);
+  const starts = ['', ...cluster.splitKeys];
+  const keys = starts.map((): [string, number][] => []);
+  let region = 0;
+  for (const [from, weight] of [...weights].sort(([a], [b]) => (a < b ? -1 : 1)))
+    for (const key of weight === 0 ? [] : suffixes.map((suffix) => from + suffix)) {
+      while (region + 1 < starts.length && key >= (starts[region + 1] ?? '')) region++;
+      keys[region]?.push([key, weight]);
+    }
+  return starts.map((start, i) => loaded(start, cluster.regions?.[i], keys[i] ?? []));
+}
+
+function halves({ start, spec, keys, load }: LoadedRegion): LoadedRegion[] {
+  let below = 0;
+  const imbalances = keys.slice(0, -1).map(([, weight]) => {
+    below += weight;
+    return Math.abs(2 * below - load);
+  });
+  const cut = 1 + indexOfLeast(imbalances);
+  const half = spec && { ...spec, mib: Math.floor(spec.mib / 2), keys: Math.floor(spec.keys / 2) };
+  return [
+    loaded(start, half, keys.slice(0, cut)),
+    loaded(must(keys[cut], 'a key')[0], half && withoutRealIds(half), keys.slice(cut)),
+  ];
+}
+
+function merged(left: LoadedRegion, right: LoadedRegion): LoadedRegion {
+  const spec = left.spec && {
+    ...left.spec,
+    mib: left.spec.mib + (right.spec?.mib ?? 0),
+    keys: left.spec.keys + (right.spec?.keys ?? 0),
+  };
+  return loaded(left.start, spec, [...left.keys, ...right.keys]);
+}
+
+/** Returns `count` Regions that are placed like `regions`, and hold as much data in all. */
+export function resampleRegions(regions: readonly RegionSpec[], count: number): readonly RegionSpec[] {
+  if (count === regions.length) return regions;
+  const share = (amount: number) => Math.floor((amount * regions.length) / count);
+  return Array.from({ length: count }, (_, i) => {
+    const model = must(regions[share(i)], 'a Region');
+    return withoutRealIds({ ...model, mib: share(model.mib), keys: share(model.keys) });
+  });
+}
+
+function withoutRealIds(region: RegionSpec): RegionSpec {
+  return withFieldChanges(region, { realId: undefined, standsFor: undefined });
+}
+
+/**
+ * Fits a scenario's placed Regions to its stores. `idOf` gives the id that a store has now, or null if it was removed. A Region keeps its
+ * number of voters unless `voterCount` is given. A new voter goes to a live store, in a zone with the fewest voters of that Region.
+ */
+export function refitRegions(
+  scenario: ScenarioDoc,
+  idOf: (before: StoreId) => StoreId | null,
+  voterCount?: number,
+): ScenarioDoc {
+  const { stores, regions } = scenario.cluster;
+  if (regions === undefined) return scenario;
+  const dead = deadStoresOf(scenario);
+  const eligible = stores.flatMap(({ learners, labels, offline }, i) =>
+    learners === true || labels?.['engine'] === 'tiflash' || offline === true ? [] : i + 1,
+  );
+  const gained = stores.map(() => 0);
+  const refit = (region: RegionSpec): RegionSpec => {
+    const kept = (ids: readonly StoreId[] = []) => ids.flatMap((id) => idOf(id) ?? []);
+    const [voters, learners] = [kept(region.voters), kept(region.learners)];
+    const crowding = (id: StoreId) =>
+      voters.filter((each) => stores[each - 1]?.az === stores[id - 1]?.az).length;
+    const wanted = voterCount ?? region.voters.length;
+    while (voters.length > wanted)
+      voters.splice(indexOfLeast(voters.map((id) => (dead.includes(id) ? -Infinity : -crowding(id)))), 1);
+    while (voters.length < wanted) {
+      const free = eligible.filter((id) => ![...voters, ...learners, ...dead].includes(id));
+      const id =
+        free[indexOfLeast(free.map((each) => crowding(each) * regions.length + (gained[each - 1] ?? 0)))];
+      if (id === undefined) break;
+      voters.push(id);
+      gained[id - 1] = (gained[id - 1] ?? 0) + 1;
+    }
+    const pending = kept(region.pending).filter((id) => [...voters, ...learners].includes(id));
+    return withFieldChanges(region, {
+      voters,
+      learners: learners.length > 0 ? learners : undefined,
+      pending: pending.length > 0 ? pending : undefined,
+      leader: kept([region.leader]).find((id) => voters.includes(id)) ?? 0,
+    });
+  };
+  const fitted = regions.map(refit);
+  return withClusterChanges(scenario, {
+    regions: fitted.every(({ voters }) => voters.length > 0) ? fitted : undefined,
+  });
+}
+
+function indexOfLeast(values: readonly number[]): number {
+  return values.reduce((best, value, i) => (value < (values[best] ?? 0) ? i : best), 0);
+}
