@@ -72,6 +72,8 @@ function notesOf({
   remedy,
   runs,
   slower,
+  isUneven,
+  slowdown,
   slowestMsAfter,
   isStandbyStuck,
 }: LayoutFailureResult): string {
@@ -85,7 +87,12 @@ function notesOf({
   return [
     violated.length > 0 && `NOT ok: ${violated.join(', ')}`,
     remedy !== null && `a person ${REMEDIES[remedy]}${isStep ? ` (${played})` : ''}`,
-    slower === 'some' && `the slowest Region takes ${spanOf(slowestMsAfter, 1, ' ms')}`,
+    remedy === null &&
+      slowdown !== null &&
+      `for ${spanOf(slowdown.lastsMs, 1_000, ' s')}, writes take up to ${spanOf(slowdown.writeMs, 1, ' ms')}`,
+    remedy === null &&
+      (slower === 'some' || (slower === 'most' && isUneven)) &&
+      `the slowest Region takes ${spanOf(slowestMsAfter, 1, ' ms')}`,
     remedy === null && isStandbyStuck && 'a changefeed falls behind',
   ]
     .filter((note) => note !== false)

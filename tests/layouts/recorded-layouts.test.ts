@@ -87,7 +87,7 @@ describe('the page', () => {
         cell.failure.id === id ? failureCellText(cell).note : [],
       );
     expect(noteOf('three-zones', 'slow:a1/a2')).toEqual(['some Regions take']);
-    expect(noteOf('three-cities', 'city:a')).toEqual(['then a write takes']);
+    expect(noteOf('three-cities', 'city:a')).toEqual([expect.stringMatching(/^then for .*, up to$/)]);
   });
 
   test.each([

@@ -32,6 +32,12 @@ export interface LayoutFailureResult {
   readonly lostWrites: SeedMinMax | null;
   /** Whether the failure makes writes clearly slower in any seed: `most` writes, or only those of `some` Regions; null if not. */
   readonly slower: 'most' | 'some' | null;
+  /** True if the slowest Region ends clearly slower than the median write, in some seed. */
+  readonly isUneven: boolean;
+  /** The slowest Region's latency in a slowdown that passed before the end, and how long it lasted, over the seeds that have one. */
+  readonly slowdown: { readonly writeMs: SeedMinMax; readonly lastsMs: SeedMinMax } | null;
+  /** The run that stands for the cell in its charts: the slowest of those that need the cell's remedy. */
+  readonly shown: FailureRunResult;
   /** True if a changefeed is stuck at the end of the run, in some seed. */
   readonly isStandbyStuck: boolean;
 }
@@ -53,6 +59,9 @@ export interface HealthyMetrics {
  */
 export const NOTABLE_SLOWDOWN_RATIO = 1.3;
 
+/** A slowdown counts if it lasts for this many seconds in a row. One second has few writes, so its median is noisy. */
+const SLOWDOWN_SECONDS_MIN = 5;
+
 /** Summarizes the runs of one failure as a table cell; null until one seed has finished. */
 export function layoutFailureResultOf(
   failure: LayoutFailure,
@@ -63,11 +72,21 @@ export function layoutFailureResultOf(
   const runs = [first, ...others] as const;
   const lasting = runs.filter(({ remedy }) => remedy !== null);
   const stopped = (lasting.length > 0 ? lasting : runs).map((run) => run.stoppedRegions);
+  const remedy = lasting[0]?.remedy ?? null;
+  const slowdowns = runs.flatMap((run) => slowdownOf(run) ?? []);
+  const writeMs = minMaxOf(slowdowns.map((each) => each.writeMs));
+  const lastsMs = minMaxOf(slowdowns.map((each) => each.lastsMs));
+  const [shown = first] = runs
+    .filter((run) => run.remedy === remedy)
+    .sort((a, b) => peakMsOf(b) - peakMsOf(a));
   return {
     failure,
     runs,
+    shown,
+    isUneven: runs.some((run) => isAbove(run.slowestMsAfter, run.writeMsAfter)),
+    slowdown: writeMs && lastsMs && { writeMs, lastsMs },
     violated: violatedIn(runs),
-    remedy: lasting[0]?.remedy ?? null,
+    remedy,
     stoppedRegions: { min: Math.min(...stopped), max: Math.max(...stopped) },
     regions: first.regions,
     withoutServiceMs: minMaxOf(runs.map((run) => run.withoutServiceMs)),
@@ -87,11 +106,38 @@ export function layoutFailureResultOf(
  * normal zone, since an application that ran elsewhere throughout was already slow before the failure.
  */
 function slowerIn(runs: readonly FailureRunResult[], homeMs: number | null): LayoutFailureResult['slower'] {
-  const isAbove = (after: number | null, before: number | null) =>
-    (after ?? 0) > NOTABLE_SLOWDOWN_RATIO * (before ?? Infinity);
   if (runs.some((run) => isAbove(run.writeMsAfter, run.writeMsBefore) || isAbove(run.writeMsAfter, homeMs)))
     return 'most';
   return runs.some((run) => isAbove(run.slowestMsAfter, run.slowestMsBefore)) ? 'some' : null;
+}
+
+function isAbove(ms: number | null, usualMs: number | null): boolean {
+  return (ms ?? 0) > NOTABLE_SLOWDOWN_RATIO * (usualMs ?? Infinity);
+}
+
+/** Returns the longest stretch of a run's curve that lies clearly above both its start and its end, outages aside; null if there is none. */
+function slowdownOf({ curve, gaps, slowestMsBefore, slowestMsAfter }: FailureRunResult) {
+  if (slowestMsAfter === null) return null;
+  const usualMs = Math.max(slowestMsBefore ?? 0, slowestMsAfter);
+  let [longest, current]: [number[], number[]] = [[], []];
+  for (const [second, ms] of curve.entries()) {
+    const isOutage = gaps.some(
+      ([from, until]) => from < 1_000 * (second + 1) && 1_000 * second <= (until ?? Infinity),
+    );
+    current = ms !== null && !isOutage && isAbove(ms, usualMs) ? [...current, ms] : [];
+    if (current.length > longest.length) longest = current;
+  }
+  return longest.length < SLOWDOWN_SECONDS_MIN
+    ? null
+    : { writeMs: medianOf(longest), lastsMs: 1_000 * longest.length };
+}
+
+/** Returns the latency of a run's slowest Region while it was slower than before the failure; 0 if it never was. */
+function peakMsOf(run: FailureRunResult): number {
+  return (
+    slowdownOf(run)?.writeMs ??
+    (isAbove(run.slowestMsAfter, run.slowestMsBefore) ? (run.slowestMsAfter ?? 0) : 0)
+  );
 }
 
 /** Returns the minimum and maximum of the values; null if there are none or any is null. */
@@ -117,7 +163,7 @@ export function worstLayoutFailureResult(
     // worse.
     Math.round((cell.withoutServiceMs?.max ?? 0) / 10_000),
     cell.stoppedRegions.max,
-    cell.slower === null ? 0 : (cell.slowestMsAfter?.max ?? 0),
+    Math.max(cell.slower === null ? 0 : (cell.slowestMsAfter?.max ?? 0), cell.slowdown?.writeMs.max ?? 0),
     Number(cell.isStandbyStuck),
     cell.withoutServiceMs?.max ?? 0,
   ];

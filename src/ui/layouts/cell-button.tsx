@@ -42,16 +42,11 @@ export function FailureCellButton({ cell, place, name, isOpen, onClick }: CellPr
         </small>
       </span>
       <span className="layouts-extent">
-        <Sparkline run={representativeRun(cell)} />
+        <Sparkline run={cell.shown} />
         {share !== '' && <small>{share}</small>}
       </span>
     </button>
   );
-}
-
-/** Returns the run that represents a cell: the first whose remedy equals the cell's, or else the first seed's. */
-export function representativeRun({ runs, remedy }: LayoutFailureResult): FailureRunResult {
-  return runs.find((run) => run.remedy === remedy) ?? runs[0];
 }
 
 /**

@@ -15,7 +15,7 @@ import { usePage } from '../state/context.ts';
 import { formatAxisTickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
-import { representativeRun, outageIntervalsOf } from './cell-button.tsx';
+import { outageIntervalsOf } from './cell-button.tsx';
 import type { LayoutColumn } from './columns.ts';
 import { ClusterLayoutMap } from './layout-map.tsx';
 import {
@@ -64,7 +64,7 @@ export function FailureCellDetail({ column, cell }: { column: LayoutColumn; cell
                 </span>
                 <button
                   type="button"
-                  className={run === representativeRun(cell) ? 'btn btn-ink' : 'btn'}
+                  className={run === cell.shown ? 'btn btn-ink' : 'btn'}
                   aria-label={`${words.watch}: ${words.seed(seed)}`}
                   onClick={() => void watch()}
                 >
@@ -75,7 +75,7 @@ export function FailureCellDetail({ column, cell }: { column: LayoutColumn; cell
           })}
         </ul>
       </div>
-      <WritesChart run={representativeRun(cell)} />
+      <WritesChart run={cell.shown} />
     </section>
   );
 }

@@ -55,21 +55,12 @@ export function failureCellText(cell: LayoutFailureResult): FailureCellText {
   if (violated.length > 0) return { tone: 'bad', head: words.violated, note: violated.join(', '), cost: '' };
   if (remedy !== null || stop === null) return lastingStopWords(cell);
   const hasStopped = stop.max > 0;
-  const head = hasStopped
-    ? words.without(formatMinMax(stop, 's'))
-    : words[cell.slower === null ? 'goOn' : 'slower'];
-  const tone = hasStopped || cell.slower !== null ? 'plain' : 'good';
+  const slow = slowWriteWords(cell, hasStopped);
+  const head = hasStopped ? words.without(formatMinMax(stop, 's')) : words[slow === null ? 'goOn' : 'slower'];
+  const tone = hasStopped || slow !== null ? 'plain' : 'good';
   if ((lostWrites?.max ?? 1) > 0) return { tone: 'bad', head, note: lossWords(cell), cost: '' };
   if (writeMsAfter === null) return { tone: 'plain', head, note: '', cost: words.unanswered };
-  if (cell.slower === 'most')
-    return { tone, head, note: words.takes(hasStopped), cost: formatMinMax(writeMsAfter, 'ms') };
-  if (cell.slower === 'some')
-    return {
-      tone,
-      head,
-      note: words.someTake,
-      cost: formatMinMax(cell.slowestMsAfter ?? writeMsAfter, 'ms'),
-    };
+  if (slow !== null) return { tone, head, ...slow };
   if (cell.isStandbyStuck) return { tone, head, note: '', cost: words.behind };
   const peak =
     cell.failure.kind === 'capture'
@@ -81,6 +72,26 @@ export function failureCellText(cell: LayoutFailureResult): FailureCellText {
     note: peak === null ? words.asBefore(hasStopped) : words.peak(formatMinMax(peak, 's')),
     cost: '',
   };
+}
+
+/** Describes how slow writes were after a failure, with the highest level of the cell's chart; null if they were as fast as before. */
+function slowWriteWords(
+  { slower, slowdown, isUneven, writeMsAfter, slowestMsAfter }: LayoutFailureResult,
+  hasStopped: boolean,
+): Pick<FailureCellText, 'note' | 'cost'> | null {
+  const { cell: words } = say.layouts;
+  if (writeMsAfter === null || slowestMsAfter === null) return null;
+  const [median, slowest] = [formatMinMax(writeMsAfter, 'ms'), formatMinMax(slowestMsAfter, 'ms')];
+  if (slowdown !== null && (slower === null || slowdown.writeMs.max > slowestMsAfter.max)) {
+    const peak = formatMinMax(slowdown.writeMs, 'ms');
+    return {
+      note: words.takesFor(hasStopped, formatMinMax(slowdown.lastsMs, 's')),
+      cost: slower === null ? peak : words.thenUpTo(peak, slowest),
+    };
+  }
+  if (slower === null) return null;
+  if (slower === 'some') return { note: words.someTake, cost: slowest };
+  return { note: words.takes(hasStopped), cost: isUneven ? words.someUpTo(median, slowest) : median };
 }
 
 /**
@@ -115,12 +126,11 @@ function lossWords({ remedy, lostWrites, runs }: LayoutFailureResult): string {
 /** Explains in a few sentences what happened in the run that represents a cell. */
 export function explainFailureCell(
   layout: ScenarioDoc,
-  { failure, runs, remedy, lostWrites }: LayoutFailureResult,
+  { failure, runs, shown, remedy, lostWrites }: LayoutFailureResult,
 ): string {
   const words = say.layouts.reason;
   const name = (zone: string) => zoneNameIn(layout.cluster, zone);
-  const run = runs.find((each) => each.remedy === remedy) ?? runs[0];
-  const { leaderZones, pdZone, step } = run;
+  const { leaderZones, pdZone, step } = shown;
   const back = minMaxOf(runs.flatMap((each) => (each.step === null ? [] : [each.step.writesAfterMs])));
   const isStep = remedy === 'switch' || remedy === 'rebuild-pd' || remedy === 'remove-failed-stores';
   return [

@@ -82,6 +82,9 @@ export const clusterLayoutStringsEn = {
       goOn: 'Writes go on',
       slower: 'Writes go on, slower',
       takes: (hasStopped: boolean): string => (hasStopped ? 'then a write takes' : 'a write takes'),
+      takesFor: (hasStopped: boolean, time: string) => `${hasStopped ? 'then ' : ''}for ${time}, up to`,
+      thenUpTo: (peak: string, later: string) => `${peak}, later ${later}`,
+      someUpTo: (median: string, slowest: string) => `${median}, in some Regions ${slowest}`,
       someTake: 'some Regions take',
       asBefore: (hasStopped: boolean): string =>
         hasStopped ? 'then as fast as before' : 'as fast as before',
