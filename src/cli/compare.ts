@@ -6,7 +6,8 @@ import { compareReport } from '../model/figures.ts';
 import type { Report } from '../model/report.ts';
 import { timersText } from '../model/timers.ts';
 import { endsTooSoonAfterDivergence } from '../scenario/document/divergence.ts';
-import { splitWords } from '../scenario/document/variant.ts';
+import type { ScenarioDoc } from '../scenario/document/document.ts';
+import { splitWords, withRoomForEachOther } from '../scenario/document/variant.ts';
 import type { Args, FlagsByName } from './args.ts';
 import { readArgs } from './args.ts';
 import type { CliCommand } from './command.ts';
@@ -54,19 +55,18 @@ const VARIANT_FLAGS: FlagsByName = {
 
 /** Runs two variants of one scenario and seed, and prints the verdict and their reports' metrics side by side. */
 async function compare(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
+  const ofA = await loadVariant('a', args, io);
+  if (!ofA.ok) return ofA;
+  const ofB = await loadVariant('b', args, io);
+  if (!ofB.ok) return ofB;
   const sides: (ComparedVariant & { readonly run: ComparedRun })[] = [];
-  for (const side of ['a', 'b'] as const) {
-    const flags = args.value(`--${side}`);
-    if (flags === null) return fail(`compare: --${side} is missing; expected flags such as '--off R-SORT'`);
-    const variant = variantArgs(args, flags);
-    if (!variant.ok) return fail(`--${side} ${JSON.stringify(flags)}: ${variant.error}`);
-    const source = await loadScenario(args.positional[0] ?? '', variant.value, io);
-    if (!source.ok) return fail(`--${side}: ${source.error}`);
-    const report = await runScenario(source.value.scenario, parts, io, {
+  for (const [i, scenario] of withRoomForEachOther(ofA.value, ofB.value).entries()) {
+    const flag = i === 0 ? '--a' : '--b';
+    const report = await runScenario(scenario, parts, io, {
       progress: io.errIsTerminal || args.has('--progress'),
     });
-    if (!report.ok) return fail(`--${side}: ${report.error}`);
-    sides.push({ flags, report: report.value, run: { ...report.value, scenario: source.value.scenario } });
+    if (!report.ok) return fail(`${flag}: ${report.error}`);
+    sides.push({ flags: args.value(flag) ?? '', report: report.value, run: { ...report.value, scenario } });
   }
   const [a, b] = sides;
   if (a === undefined || b === undefined) return fail('compare: two variants are needed');
@@ -79,6 +79,15 @@ async function compare(args: Args, io: Io, parts: CliDependencies): Promise<Resu
     args.has('--json') ? `${JSON.stringify(report)}\n` : text(report, isTooSoon, args.has('--all'), measured),
   );
   return ok(exitCodeOfOutcomes([a.report.outcome, b.report.outcome], args.has('--strict')));
+}
+
+async function loadVariant(side: 'a' | 'b', args: Args, io: Io): Promise<Result<ScenarioDoc>> {
+  const flags = args.value(`--${side}`);
+  if (flags === null) return fail(`compare: --${side} is missing; expected flags such as '--off R-SORT'`);
+  const variant = variantArgs(args, flags);
+  if (!variant.ok) return fail(`--${side} ${JSON.stringify(flags)}: ${variant.error}`);
+  const source = await loadScenario(args.positional[0] ?? '', variant.value, io);
+  return source.ok ? ok(source.value.scenario) : fail(`--${side}: ${source.error}`);
 }
 
 /** Returns the arguments for one variant: the shared flags, followed by the variant's own. */

@@ -23,7 +23,7 @@ export function helpText(): string {
     ),
     'A scenario is a story of the library, a JSON file, or a link.',
     wrapText(
-      'Exit code: 0 all good, 1 a check was violated, a comparison failed or a sweep judged nothing, 2 bad input or output that cannot be written.',
+      'Exit code: 0 all good, 1 a check was violated, a comparison failed or nothing was judged, 2 bad input or output that cannot be written.',
       WIDTH,
       0,
     ),

@@ -8,7 +8,6 @@ import { parseDuration } from '../model/time.ts';
 import { TIMERS_BY_NAME, TIMERS_NAMES } from '../model/timers.ts';
 import { newScenario } from '../scenario/builder/presets.ts';
 import { addedCommandIndexes } from '../scenario/document/commands.ts';
-import { headlessEndTime } from '../scenario/document/continuation.ts';
 import { originalScenarioOf } from '../scenario/library/original.ts';
 import { scenarioOfAddress } from '../scenario/link/address.ts';
 import type { PageAddress, Link } from '../scenario/link/address.ts';
@@ -20,7 +19,7 @@ import { LIMITS } from '../scenario/document/limits.ts';
 import { didYouMean } from '../scenario/nearest-spelling.ts';
 import { parseScenarioText } from '../scenario/document/parse.ts';
 import { timersInUseOf } from '../scenario/document/timers.ts';
-import { applyVariantChanges } from '../scenario/document/variant.ts';
+import { applyVariantChanges, withRoomForCommands } from '../scenario/document/variant.ts';
 import { scaleTimeToTimers, withTimers } from '../scenario/document/with-timers.ts';
 import { RULES_GUARDED_BY_CHECKS, storyShowsRule } from '../scenario/rules/index.ts';
 import { isScenarioForRule, withAndWithoutRule } from '../scenario/rules/with-and-without.ts';
@@ -28,6 +27,7 @@ import { addFieldPathHintToError } from '../scenario/trade-off/fields.ts';
 import type { Args, FlagsByName } from './args.ts';
 import type { Io } from './io.ts';
 import { readLink } from './link.ts';
+import { DEFAULT_RUN } from '../scenario/document/defaults.ts';
 
 /** The arguments of a command that takes one scenario. */
 export const ONE_SCENARIO_USAGE = {
@@ -81,6 +81,7 @@ export interface LoadedScenario {
   readonly step?: PageAddress;
   /** True if the scenario has the random faults that `--nemesis` adds for its seed. */
   readonly isTrial?: boolean;
+  readonly isFile?: boolean;
 }
 
 const NO_LINK = { viewpoint: NO_VIEWPOINT, origin: UNKNOWN_LINK_ORIGIN };
@@ -229,11 +230,11 @@ async function find(word: string, io: Io): Promise<Result<LoadedScenario>> {
   }
   const scenario = parseScenarioText(word, file.text);
   return scenario.ok
-    ? ok({ ...NO_LINK, scenario: scenario.value, droppedSecrets: scenario.droppedSecrets })
+    ? ok({ ...NO_LINK, scenario: scenario.value, droppedSecrets: scenario.droppedSecrets, isFile: true })
     : scenario;
 }
 
-function override({ scenario: start, viewpoint }: LoadedScenario, args: Args): Result<ScenarioDoc> {
+function override({ scenario: start, viewpoint, isFile }: LoadedScenario, args: Args): Result<ScenarioDoc> {
   const changed = applyVariantChanges(start, {
     set: args.all('--set'),
     on: args.all('--on'),
@@ -253,8 +254,14 @@ function override({ scenario: start, viewpoint }: LoadedScenario, args: Args): R
   }
   const until = readTimeFlag('--until', args);
   if (!until.ok) return until;
-  const untilUs = until.value ?? headlessEndTime(scenario, viewpoint.at);
-  return ok(untilUs === scenario.untilUs ? scenario : { ...scenario, untilUs });
+  // A file that gives no length ends after its own commands too.
+  const isOpenEnded = isFile === true && until.value === null && scenario.untilUs === DEFAULT_RUN.untilUs;
+  return withRoomForCommands(
+    isOpenEnded ? { ...start, commands: [] } : start,
+    scenario,
+    until.value,
+    viewpoint.at,
+  );
 }
 
 /** Parses the simulated time of a flag such as `--until 60s`; null if the flag is not given. */

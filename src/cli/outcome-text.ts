@@ -7,6 +7,8 @@ import {
   isDeliveryStuck,
   gapLengthMs,
   RUN_PAIRS_TO_CONFIRM,
+  heldCount,
+  isInconclusive,
 } from '../model/outcome.ts';
 import { describeReadDifference, regionsOfOutages } from '../model/describe-outcome.ts';
 import { isDisasterDataLoss } from '../model/verdict.ts';
@@ -24,14 +26,22 @@ const GAPS_SHOWN = 4;
 const FOLLOWERS_NAMED = 2;
 
 export function exitCodeOfOutcomes(outcomes: readonly Outcome[], isStrict: boolean): number {
-  const fails = ({ result }: Outcome) => result === 'broken' || (isStrict && result !== 'ok');
+  const fails = (outcome: Outcome) =>
+    outcome.result === 'broken' || isInconclusive(outcome) || (isStrict && outcome.result !== 'ok');
   return outcomes.some(fails) ? EXIT_FAILED : EXIT_OK;
 }
 
 /** Formats the end of the output of `run`: safety, service, reads, delivery, what is still waiting, and the result in one line. */
 export function outcomeText(outcome: Outcome): string {
   const { safety, delivery } = outcome;
-  const held = safety.violated.length === 0 ? 'and held' : `${safety.violated.length} violated`;
+  const { violated, excused = [] } = safety;
+  const verdicts = [
+    ...(violated.length > 0 ? [`${violated.length} violated`] : []),
+    ...(excused.length > 0
+      ? [`${heldCount(safety)} held, ${excused.length} excused by damage: ${excused.join(', ')}`]
+      : []),
+  ];
+  const held = verdicts.join(', ') || 'and held';
   const titled = (title: string, lines: readonly string[]) =>
     lines.map((line, i) => [i === 0 ? title : '', line]);
   const rows = [
@@ -191,7 +201,7 @@ export function resultLine(outcome: Outcome): string {
       return `NOT ok: ${safety.violated.join(', ')} violated`;
     case 'degraded':
       return withSilence(
-        `degraded: no guarantee was broken, but ${troublesOf(outcome).join(', and ')}`,
+        `degraded: ${safety.excused === undefined ? 'no guarantee was broken, but' : 'only guarantees that had been given up were broken, and'} ${troublesOf(outcome).join(', and ')}`,
         ', and ',
       );
     case 'unjudged':

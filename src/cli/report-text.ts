@@ -15,6 +15,8 @@ export function reportText(report: Report): string {
     report.wallMs === null || report.wallMs === 0
       ? ''
       : ` (${(report.simMs / report.wallMs).toFixed(2)} s/s)`;
+  const noteOf = (check: string) =>
+    report.outcome.safety.excused?.includes(check) === true ? 'excused by damage' : '';
   const sections = [
     formatTable([
       ['scenario', report.scenario],
@@ -64,7 +66,9 @@ export function reportText(report: Report): string {
           check.id,
           groupDigits(check.evaluations),
           groupDigits(check.violations),
-          check.first === null ? '' : `first at ${formatMsAsSeconds(check.first.atMs)}: ${check.first.words}`,
+          check.first === null
+            ? noteOf(check.id)
+            : `first at ${formatMsAsSeconds(check.first.atMs)}: ${check.first.words}`,
         ]),
       ],
       [1, 2],

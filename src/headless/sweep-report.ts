@@ -1,6 +1,6 @@
 import type { NotJudgedReport, DamageReport } from '../model/report.ts';
-import type { TimersReport } from '../model/timers.ts';
 import type { WhyNotJudged } from '../model/verdict.ts';
+import type { TimersReport } from '../model/timers.ts';
 
 /** An inclusive range of seeds. */
 export interface SeedRange {
@@ -83,19 +83,19 @@ export interface SweepReport extends SweepFindings {
   readonly coverage: SweepCoverage;
 }
 
-/**
- * The reasons for a missing verdict that make a run inconclusive. A run that was merely too short, or in which a check gave up on one key,
- * still counts as evidence.
- */
-const VOID: readonly WhyNotJudged[] = ['memory', 'recovery', 'idle'];
+/** The reasons for a missing verdict that an outage explains. */
+const OF_OUTAGE: readonly WhyNotJudged[] = ['rest', 'check'];
 
-/**
- * True if a sweep is inconclusive: every seed ended without a verdict, for one of the reasons in `VOID`. Always false for a single shard,
- * since the other shards may have verdicts.
- */
-export function isSweepInconclusive({ seeds, notJudged, coverage }: SweepReport): boolean {
-  const voided = new Set(notJudged.filter(({ why }) => VOID.includes(why)).map(({ seed }) => seed));
-  return coverage.shard.of === 1 && seeds > 0 && voided.size === seeds;
+/** True if a sweep's only verdicts are those of seeds that ended degraded, and that their outage kept from being judged to the end. */
+export function isJudgedInPart({ seeds, judged, results, notJudged }: SweepReport): boolean {
+  const voided = new Set(notJudged.filter(({ why }) => !OF_OUTAGE.includes(why)).map(({ seed }) => seed));
+  return judged === 0 && (results?.['degraded'] ?? 0) > 0 && voided.size < seeds;
+}
+
+/** True if a sweep reached a verdict on none of its seeds. Always false for a single shard, since the other shards may have verdicts. */
+export function isSweepInconclusive(report: SweepReport): boolean {
+  const { seeds, judged, coverage } = report;
+  return coverage.shard.of === 1 && seeds > 0 && judged === 0 && !isJudgedInPart(report);
 }
 
 /** The first seed from `from` on that belongs to the shard. */

@@ -79,6 +79,17 @@ export interface Safety {
   readonly violated: readonly string[];
   /** The violated checks that a client, or a consumer of a changefeed's target, can notice. */
   readonly noticed: readonly string[];
+  /** The judged checks that did not hold, but only through damage that a command caused. Absent when there are none. */
+  readonly excused?: readonly string[];
+}
+
+export function heldCount({ judged, violated, excused = [] }: Safety): number {
+  return judged - violated.length - excused.length;
+}
+
+/** True if a run proves nothing: no check judged it, or the memory budget stopped it before its end. */
+export function isInconclusive({ notJudged }: Outcome): boolean {
+  return notJudged.some(({ why }) => why === 'idle' || why === 'memory');
 }
 
 /**

@@ -19,6 +19,7 @@ export const UNHASHED_TRACE_PARTS: {
   'raft.appended': ['kinds'],
   'raft.role-changed': ['leadStore'],
   'raft.voted': ['candidateStore'],
+  'sink.discarded': 'record',
   'txn.committed': ['protocol'],
   'txn.rollback-record-proposed': 'record',
   'workload.loaded': 'record',

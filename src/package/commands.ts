@@ -21,11 +21,16 @@ import type { TimersName } from '../model/timers.ts';
 import { TIMERS_BY_NAME } from '../model/timers.ts';
 import { formatTimedCommand } from '../scenario/actions/index.ts';
 import { addedCommandIndexes } from '../scenario/document/commands.ts';
-import { headlessEndTime } from '../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import { parseScenario } from '../scenario/document/parse.ts';
 import type { VariantChanges } from '../scenario/document/variant.ts';
-import { formatChanges, parseChanges, applyVariantChanges } from '../scenario/document/variant.ts';
+import {
+  formatChanges,
+  parseChanges,
+  applyVariantChanges,
+  withRoomForCommands,
+  withRoomForEachOther,
+} from '../scenario/document/variant.ts';
 import { withTimers as onTimers } from '../scenario/document/with-timers.ts';
 import { settingsIgnoredByLayout } from '../scenario/layouts/ignored-settings.ts';
 import { libraryDoc, libraryList } from '../scenario/library/index.ts';
@@ -119,9 +124,14 @@ export function compare(scenario: Scenario, options: CompareOptions): Result<Com
   const found = find(scenario);
   if (!found.ok) return found;
   const start = { ...found.value, seed: given.value.seed ?? found.value.seed };
-  const a = runVariant(start, given.value, given.value.a);
+  const ofA = variantOf(start, given.value, given.value.a);
+  if (!ofA.ok) return fail(`a: ${ofA.error}`);
+  const ofB = variantOf(start, given.value, given.value.b);
+  if (!ofB.ok) return fail(`b: ${ofB.error}`);
+  const [first, second] = withRoomForEachOther(ofA.value, ofB.value);
+  const a = runVariant(first, given.value.a);
   if (!a.ok) return fail(`a: ${a.error}`);
-  const b = runVariant(start, given.value, given.value.b);
+  const b = runVariant(second, given.value.b);
   if (!b.ok) return fail(`b: ${b.error}`);
   const effects = differencesBetweenRuns(a.value.run, b.value.run);
   return effects.ok ? ok(compareReport(a.value, b.value, effects.value)) : effects;
@@ -266,38 +276,41 @@ function overridden(start: ScenarioDoc, overrides: ReadOverrides): Result<Scenar
   const scenario = applyVariantChanges(timed, overrides);
   if (!scenario.ok) return scenario;
   const faulty = invalidFaultError(scenario.value);
-  return faulty === null
-    ? ok({ ...scenario.value, untilUs: overrides.until ?? headlessEndTime(scenario.value, null) })
-    : fail(faulty);
+  return faulty === null ? withRoomForCommands(timed, scenario.value, overrides.until ?? null) : fail(faulty);
 }
 
-function runVariant(
+function variantOf(
   start: ScenarioDoc,
   common: ReadOverrides,
   variant: VariantChanges | string,
-): Result<ComparedVariant & { readonly run: ComparedRun }> {
+): Result<ScenarioDoc> {
   const own = typeof variant === 'string' ? parseChanges(variant) : ok(variant);
   if (!own.ok) return own;
   const both = (kind: keyof VariantChanges) => [...common[kind], ...own.value[kind]];
-  const scenario = overridden(start, {
+  return overridden(start, {
     ...common,
     set: both('set'),
     on: both('on'),
     off: both('off'),
     do: both('do'),
   });
-  if (!scenario.ok) return scenario;
-  const built = createEngine(scenario.value, { history: false });
+}
+
+function runVariant(
+  scenario: ScenarioDoc,
+  variant: VariantChanges | string,
+): Result<ComparedVariant & { readonly run: ComparedRun }> {
+  const built = createEngine(scenario, { history: false });
   if (!built.ok) return built;
   const engine = built.value;
-  engine.advance(scenario.value.untilUs);
-  const asked = userCommandTexts(scenario.value);
+  engine.advance(scenario.untilUs);
+  const asked = userCommandTexts(scenario);
   const refused = engine.refusals.find((refusal) => asked.has(formatTimedCommand(refusal)));
   if (refused !== undefined) return fail(refusedCommandText(refused));
   const report = engine.report();
   return ok({
     flags: typeof variant === 'string' ? variant : formatChanges(variant),
     report,
-    run: { ...report, scenario: scenario.value },
+    run: { ...report, scenario },
   });
 }

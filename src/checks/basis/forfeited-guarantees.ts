@@ -1,16 +1,22 @@
 import { isDdlSubscriptionId } from '../../model/catalogue.ts';
 import type { ActionKind } from '../../model/command.ts';
-import type { ChangefeedId, StoreId } from '../../model/ids.ts';
-import { decodeRawKey } from '../../model/key.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
+import { decodeRawKey, encodeRawKey } from '../../model/key.ts';
 import { isRecordKey } from '../../model/record-key.ts';
-import { coveringRange, rangesOverlap } from '../../model/region.ts';
+import { coveringRange, rangesOverlap, intersectKeyRanges, rangeContains } from '../../model/region.ts';
 import type { KeyRange } from '../../model/region.ts';
 import { DEFAULT_SINK, parseSinkUri, canFeedMaterializedViews } from '../../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { CausingCommand } from '../../model/verdict.ts';
+import type { ViolationStatement } from '../../model/words/violations/index.ts';
+import type { Violation } from '../check.ts';
+import type { RegionStateTable } from './region-state-table.ts';
+import type { PlannedChangefeed } from './shared-state.ts';
 import type { ReplicatedTables } from './replicated-tables.ts';
+import { LostHistory } from './lost-history.ts';
+import { violatedKey } from './violated-key.ts';
 
 /**
  * Something an operator did that the real system allows and that forfeits a guarantee.
@@ -29,65 +35,15 @@ export interface ForfeitedGuarantee {
   readonly cause: CausingCommand;
 }
 
-/**
- * The checks whose guarantee an operator gives up, by the kind of action and the prefix of the sink's destination. Later violations of
- * those checks are reported as expected, and do not fail the run.
- */
-const FORFEITS: readonly { kind: ForfeitedGuarantee['kind']; target: string; checks: readonly string[] }[] = [
-  { kind: 'skip', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
-  { kind: 'second-writer', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
-  { kind: 'foreign-feed', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
-  { kind: 'other-format', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
-  // With two changefeeds on the same keys, the one that lags writes old versions over new ones.
-  {
-    kind: 'second-writer',
-    target: 'tikv',
-    checks: ['point-in-time', 'redo-coverage', 'checkpoint-soundness', 'sink-order', 'downstream-equality'],
-  },
-];
-
-/**
- * The checks that stay in force after an unsafe recovery has lost log entries. The checks of Raft and Regions judge the surviving history,
- * and the others do not depend on what was written.
- */
-const OUTLIVE_LOST_HISTORY: readonly string[] = [
-  ...[
-    'election-safety',
-    'log-matching',
-    'log-kept',
-    'leader-completeness',
-    'state-machine-safety',
-    'commit-order',
-  ],
-  ...[
-    'leader-calm',
-    'lease-disjoint',
-    'range-partition',
-    'epoch-arithmetic',
-    'split-keys',
-    'merge-completeness',
-  ],
-  ...[
-    'merge-rollback',
-    'tso-monotonic',
-    'tso-window',
-    'tso-single-issuer',
-    'provider-order',
-    'write-availability',
-  ],
-  ...[
-    'stamped-under-leadership',
-    'key-guard',
-    'resolved-ts-quorum',
-    'sink-memory',
-    'single-writer',
-    'owner-writes',
-  ],
-  ...['gc-safe-point', 'store-id', 'no-loop', 'not-drained', 'replicas-differ'],
-];
+/** The keys that two changefeeds both write to the downstream cluster. */
+interface SharedKeys {
+  readonly pair: string;
+  readonly range: KeyRange;
+  readonly cause: CausingCommand;
+}
 
 /** A changefeed for as long as it writes to one target. */
-interface Writer {
+export interface Writer {
   readonly changefeed: ChangefeedId;
   readonly target: string;
   readonly suitsViews?: boolean;
@@ -96,6 +52,8 @@ interface Writer {
   /** The smallest key range that covers all subscriptions of the changefeed; null before the first. */
   readonly range: KeyRange | null;
   readonly checkpoint: Ts;
+  /** The checkpoint of the changefeed's first subscription. */
+  readonly startTs: Ts;
 }
 
 const DOWNSTREAM = sinkTargetOf(DEFAULT_SINK);
@@ -107,30 +65,24 @@ export class ForfeitedGuarantees {
   isRecovering = false;
   /** The newest command of each action kind, keyed both by the kind alone and by the kind with its first argument. */
   private commands: ReadonlyMap<string, CausingCommand> = new Map();
-  private lying: readonly {
-    readonly id: string;
-    readonly process: string;
-    readonly cause: CausingCommand | null;
-  }[] = [];
-  /** The command that made a disk acknowledge writes falsely, once a crash has lost those writes. Every guarantee assumes honest disks. */
-  private forgetful: CausingCommand | null = null;
   private writers: ReadonlyMap<ChangefeedId, Writer> = new Map();
   /** Changefeeds that were removed, have finished or were pointed at another target, with the target that they had. */
   private former: readonly Writer[] = [];
-  private failed: readonly StoreId[] = [];
-  /**
-   * The command that started the newest unsafe recovery. `lostHistory` is the first unsafe recovery that lost log entries, and `splitBrain`
-   * the first whose removed stores kept running.
-   */
-  private recovery: CausingCommand | null = null;
-  private lostHistory: CausingCommand | null = null;
-  private splitBrain: CausingCommand | null = null;
+  private shared: readonly SharedKeys[] = [];
+  readonly history: LostHistory;
 
-  /** `planned` has the sink URIs of the changefeeds that the scenario defines. */
-  constructor(private readonly planned: readonly string[] = []) {}
+  /** `planned` has the changefeeds that the scenario defines. */
+  constructor(
+    rows: RegionStateTable,
+    private readonly planned: readonly PlannedChangefeed[] = [],
+  ) {
+    this.history = new LostHistory(rows);
+  }
 
   /** Tracks operator actions and faults that give up a guarantee. Call with each trace record, before any check sees it. */
-  observe({ at, event }: TraceRecord, owed: ReplicatedTables): void {
+  observe(record: TraceRecord, owed: ReplicatedTables): void {
+    const { at, event } = record;
+    this.history.observe(record, this);
     switch (event.kind) {
       case 'command.applied': {
         const { id, action, says } = event;
@@ -138,19 +90,6 @@ export class ForfeitedGuarantees {
         this.commands = new Map(this.commands).set(action, cause).set(`${action} ${String(says[1])}`, cause);
         return;
       }
-      case 'fault.began':
-        if (event.says[0] === 'fault.disk-lies')
-          this.lying = [
-            ...this.lying,
-            { id: event.id, process: event.says[1], cause: this.command('fault') },
-          ];
-        return;
-      case 'fault.healed':
-        this.lying = this.lying.filter(({ id }) => id !== event.id);
-        return;
-      case 'process.crashed':
-        this.forgetful ??= this.lying.find(({ process }) => process === event.process)?.cause ?? null;
-        return;
       case 'changefeed.writes-to':
         this.onSink(event);
         return;
@@ -174,13 +113,6 @@ export class ForfeitedGuarantees {
         return;
       case 'pd.unsafe-recovery':
         this.isRecovering = event.says[0] !== 'recovery.finished';
-        if (event.named === undefined) return;
-        this.failed = [...this.failed, ...event.named];
-        this.recovery = this.command('removeFailedStores');
-        return;
-      case 'raft.committed':
-      case 'raft.lease-read':
-        if (this.recovery !== null && this.failed.includes(event.store)) this.splitBrain ??= this.recovery;
         return;
       case 'recovery.reversed':
         this.writers = new Map();
@@ -205,26 +137,47 @@ export class ForfeitedGuarantees {
     return this.all.findLast((choice) => choice.kind === kind && choice.target === target) ?? null;
   }
 
-  /** Records that the current unsafe recovery has lost applied entries, and returns that recovery's command. */
-  giveUpHistory(): CausingCommand | null {
-    this.lostHistory ??= this.recovery;
-    return this.recovery;
+  /** Returns the command after which two changefeeds write this key to the downstream cluster; null if none did. */
+  secondWriterOf(key: string): CausingCommand | null {
+    return this.shared.find(({ range }) => rangeContains(range, encodeRawKey(key)))?.cause ?? null;
   }
 
-  /** Returns the command that forfeited the guarantee of a check, or null if the guarantee still holds. */
-  forfeiting(check: string): CausingCommand | null {
-    if (this.splitBrain !== null) return this.splitBrain;
-    if (this.lostHistory !== null && !OUTLIVE_LOST_HISTORY.includes(check)) return this.lostHistory;
-    const forfeits = (choice: ForfeitedGuarantee) =>
-      FORFEITS.some(
-        ({ kind, target, checks }) =>
-          kind === choice.kind && choice.target.startsWith(target) && checks.includes(check),
-      );
-    return this.all.find(forfeits)?.cause ?? this.forgetful;
+  /** Returns the command that can have caused a violation by giving its guarantee up; null if there is none. */
+  forfeiting({ check, says, region, store }: Violation): CausingCommand | null {
+    const subject = { check, region, store, key: violatedKey(says), names: says };
+    return this.ofViews(says) ?? this.history.causeOf(subject);
   }
 
-  clone(): ForfeitedGuarantees {
-    return Object.assign(new ForfeitedGuarantees(), this);
+  /**
+   * Splits the keys that a check found wrong by the command that can have caused that, so that an excused key never stands for the others.
+   * `ownCause` is what the check itself knows of a key, and `names` has the server that the check read.
+   */
+  splitByCause<Wrong extends { readonly key: string }>(
+    check: string,
+    wrong: readonly Wrong[],
+    ownCause: (each: Wrong) => CausingCommand | null = () => null,
+    names: readonly string[] = [],
+  ): { readonly cause: CausingCommand | null; readonly wrong: readonly [Wrong, ...Wrong[]] }[] {
+    const groups = new Map<CausingCommand | null, [Wrong, ...Wrong[]]>();
+    for (const each of wrong) {
+      const cause =
+        ownCause(each) ?? this.history.causeOf({ check, region: 0, store: 0, key: each.key, names });
+      const group = groups.get(cause);
+      if (group === undefined) groups.set(cause, [each]);
+      else group.push(each);
+    }
+    return [...groups].map(([cause, group]) => ({ cause, wrong: group }));
+  }
+
+  clone(rows: RegionStateTable): ForfeitedGuarantees {
+    return Object.assign(new ForfeitedGuarantees(rows), this, { history: this.history.clone(rows) });
+  }
+
+  /** Returns the command that spoiled the topic of a streaming cluster whose rows are wrong. */
+  private ofViews([id, stream]: ViolationStatement): CausingCommand | null {
+    if (id !== 'stream-content.differs' && id !== 'stream-answer.differs') return null;
+    const sink = this.planned.find(({ streams }) => streams?.some((each) => each === stream))?.sink;
+    return this.all.find(({ target }) => target === sinkTargetOf(sink ?? ''))?.cause ?? null;
   }
 
   private onSink({ changefeed, sink }: EventOf<'changefeed.writes-to'>): void {
@@ -239,8 +192,16 @@ export class ForfeitedGuarantees {
     }
     this.end(changefeed);
     const cause = this.command(known === undefined ? 'createChangefeed' : 'updateChangefeed', changefeed);
-    this.set({ changefeed, target, suitsViews: suits, cause, range: null, checkpoint: TS_ZERO });
-    if (this.planned.some((each) => sinkTargetOf(each) === target))
+    this.set({
+      changefeed,
+      target,
+      suitsViews: suits,
+      cause,
+      range: null,
+      checkpoint: TS_ZERO,
+      startTs: TS_ZERO,
+    });
+    if (this.planned.some((each) => each.sink !== undefined && sinkTargetOf(each.sink) === target))
       this.add('foreign-feed', this.writerOf(changefeed), cause);
   }
 
@@ -257,7 +218,7 @@ export class ForfeitedGuarantees {
     // A table filter leaves holes in a changefeed's key range, and a new filter may fill them.
     const isKnown = writer.range?.startKey === range.startKey && writer.range.endKey === range.endKey;
     if (isKnown && !owed.hasFilter(changefeed)) return;
-    this.set({ ...writer, range });
+    this.set({ ...writer, range, startTs: writer.range === null ? checkpointTs : writer.startTs });
     const isTable = isRecordKey(decodeRawKey(startKey));
     const shares = (other: Writer) =>
       other.target === writer.target &&
@@ -265,24 +226,31 @@ export class ForfeitedGuarantees {
       rangesOverlap(other.range, range) &&
       (!isTable || !owed.areApart(changefeed, other.changefeed));
     for (const other of this.writers.values()) {
-      if (other.changefeed === changefeed || !shares(other)) continue;
-      const second = isNewer(other, writer) ? other : writer;
-      this.add(
-        'second-writer',
-        second,
-        second.cause ?? (owed.hasFilter(changefeed) ? this.command('updateChangefeed', changefeed) : null),
-      );
+      if (other.changefeed !== changefeed && shares(other))
+        this.onSecondWriter({ ...writer, range }, other, owed);
     }
     const predecessor = this.former.findLast(shares);
     if (!isKnown && predecessor !== undefined && predecessor.checkpoint < checkpointTs)
       this.add('skip', writer, writer.cause);
   }
 
+  private onSecondWriter(writer: Writer, other: Writer, owed: ReplicatedTables): void {
+    const { changefeed, range, target } = writer;
+    const second = isNewer(other, writer) ? other : writer;
+    const cause =
+      second.cause ?? (owed.hasFilter(changefeed) ? this.command('updateChangefeed', changefeed) : null);
+    this.add('second-writer', second, cause);
+    const both = range && other.range && intersectKeyRanges(other.range, range);
+    if (cause === null || both === null || target !== DOWNSTREAM) return;
+    const pair = [cause.command, ...[changefeed, other.changefeed].sort()].join();
+    this.shared = [...this.shared.filter((each) => each.pair !== pair), { pair, range: both, cause }];
+  }
+
   /** Returns the changefeed with its target. A changefeed that has named no sink writes to the downstream cluster. */
-  private writerOf(changefeed: ChangefeedId): Writer {
+  writerOf(changefeed: ChangefeedId): Writer {
     return (
       this.writers.get(changefeed) ?? {
-        ...{ changefeed, target: DOWNSTREAM, range: null, checkpoint: TS_ZERO },
+        ...{ changefeed, target: DOWNSTREAM, range: null, checkpoint: TS_ZERO, startTs: TS_ZERO },
         cause: this.command('createChangefeed', changefeed),
       }
     );

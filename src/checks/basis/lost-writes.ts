@@ -144,7 +144,7 @@ export class LostWrites {
     if (reason === 'split') this.splitting = { region, index, term: this.newest.get(region)?.term ?? 0 };
     if (reason === 'split-new' && this.splitting !== null && this.births.get(region) === undefined)
       this.births.set(region, this.splitting);
-    if (reason === 'created') this.giveUp((key) => rangeContains(event, encodeRawKey(key)));
+    if (reason === 'created') this.giveUp(region, (key) => rangeContains(event, encodeRawKey(key)));
   }
 
   private onForced({ region, committed, terms }: EventOf<'raft.forced'>): void {
@@ -155,12 +155,13 @@ export class LostWrites {
     };
     const newest = this.newest.get(region);
     this.newest.delete(region);
-    if (newest !== undefined && isLost({ region, ...newest })) this.giveUp((_, entry) => isLost(entry));
+    if (newest !== undefined && isLost({ region, ...newest }))
+      this.giveUp(region, (_, entry) => isLost(entry));
   }
 
-  private giveUp(isLost: (key: string, entry: Position) => boolean): void {
+  private giveUp(region: RegionId, isLost: (key: string, entry: Position) => boolean): void {
     const { entries, basis } = this;
-    const cause = basis.choices.giveUpHistory();
+    const cause = basis.choices.history.giveUp(region);
     if (cause === null) return;
     const gone = new Set<string>();
     for (let at = 0; at < this.entryCount; at++) {

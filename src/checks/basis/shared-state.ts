@@ -5,6 +5,7 @@ import type { ChangefeedId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { DisasterRecoverySpec } from '../../model/recovery.ts';
 import { US_PER_S } from '../../model/time.ts';
+import { AbandonedChanges } from './abandoned-changes.ts';
 import { AckedVersions } from './acked-versions.ts';
 import { ForfeitedGuarantees } from './forfeited-guarantees.ts';
 import { AppliedTxnTracker } from './applied-txns.ts';
@@ -29,6 +30,10 @@ export interface PlannedChangefeed extends DisasterRecoverySpec {
   readonly sink?: string;
   readonly bdrMode?: boolean;
   readonly splitKeys?: readonly string[];
+  /** The streaming clusters that read the changefeed's topic. */
+  readonly streams?: readonly string[];
+  /** True if the scenario gives the changefeed raw keys, or no tables, and a format that carries only tables. */
+  readonly isUnfit?: boolean;
 }
 
 export function changefeedCoversChange(
@@ -57,6 +62,7 @@ export class SharedCheckState {
   readonly acked: AckedVersions;
   readonly choices: ForfeitedGuarantees;
   readonly lost: LostWrites;
+  readonly abandoned: AbandonedChanges;
   readonly owed: ReplicatedTables;
   /**
    * True if a changefeed has syncpoints or a redo log, or the run writes rows and has a downstream cluster, so that a target may be
@@ -92,8 +98,9 @@ export class SharedCheckState {
       this.txns = new AppliedTxnTracker(this.rows);
       this.logs = new PeerLogs(this.rows);
       this.acked = new AckedVersions();
-      this.choices = new ForfeitedGuarantees(changefeeds.flatMap(({ sink }) => sink ?? []));
+      this.choices = new ForfeitedGuarantees(this.rows, changefeeds);
       this.lost = new LostWrites(this);
+      this.abandoned = new AbandonedChanges(this);
       this.owed = new ReplicatedTables(this.writes, catalogue === ACCOUNTS_ONLY_CATALOGUE ? [] : changefeeds);
       return;
     }
@@ -106,8 +113,9 @@ export class SharedCheckState {
     this.txns = from.txns.clone(this.rows);
     this.logs = from.logs.clone(this.rows);
     this.acked = from.acked.clone();
-    this.choices = from.choices.clone();
+    this.choices = from.choices.clone(this.rows);
     this.lost = from.lost.clone(this);
+    this.abandoned = from.abandoned.clone(this);
     this.owed = from.owed.clone(this.writes);
   }
 

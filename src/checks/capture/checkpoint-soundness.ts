@@ -35,6 +35,7 @@ class CheckpointSoundness extends CheckBase {
   private readonly keys: KeyIdTable;
   private readonly writes: AppliedWriteTracker;
   private readonly owed: ReplicatedTables;
+  private readonly choices: SharedCheckState['choices'];
   private scopes = new ChangefeedScopes();
   private due = new Map<ChangefeedId, Due>();
   /** Per key: the newest upstream timestamp. */
@@ -45,18 +46,21 @@ class CheckpointSoundness extends CheckBase {
    */
   private downstream = new CopyOnWriteNumbers();
   private carried = new CopyOnWriteNumbers();
+  /** Per key: the newest upstream version whose copy was overwritten with an older one. */
+  private overwritten = new CopyOnWriteNumbers();
   /** Per key: the newest version an incremental scan has sent; older ones may never be sent. */
   private scanned = new CopyOnWriteNumbers();
 
   private readonly bdrMode: boolean;
 
-  constructor({ keys, writes, owed, bdrMode }: SharedCheckState, source: ClusterName = 'upstream') {
+  constructor({ keys, writes, owed, choices, bdrMode }: SharedCheckState, source: ClusterName = 'upstream') {
     super(INFO, writes);
     this.bdrMode = bdrMode;
     this.scopes.source = source;
     this.keys = keys;
     this.writes = writes;
     this.owed = owed;
+    this.choices = choices;
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
@@ -92,6 +96,7 @@ class CheckpointSoundness extends CheckBase {
     copy.upstream = this.upstream.clone();
     copy.downstream = this.downstream.clone();
     copy.carried = this.carried.clone();
+    copy.overwritten = this.overwritten.clone();
     copy.scanned = this.scanned.clone();
     return copy;
   }
@@ -105,6 +110,8 @@ class CheckpointSoundness extends CheckBase {
       // Rows of one sink batch share a downstream timestamp; the last row of a key wins.
       if (write.ts >= this.downstream.get(key)) {
         this.downstream.set(key, write.ts);
+        const before = this.carried.get(key);
+        if (write.sourceTs < before && before > this.overwritten.get(key)) this.overwritten.set(key, before);
         // In BDR mode, a reader that commits a sink's lock on its behalf does not know which upstream version the row copies, so assume the
         // newest.
         this.carried.set(key, this.bdrMode && write.sourceTs === 0 ? this.upstream.get(key) : write.sourceTs);
@@ -141,21 +148,33 @@ class CheckpointSoundness extends CheckBase {
     const due = this.due.get(event.changefeed);
     const scope = this.scopes.get(event.changefeed);
     if (due === undefined || scope === null || (due.minKey() ?? Infinity) > event.checkpoint) return;
-    let missing = 0;
-    let first: readonly [key: string, ts: Ts, instead: DownstreamFinding] | null = null;
+    const lacking: { key: string; id: number; ts: Ts }[] = [];
     due.forRange(0, event.checkpoint, true, (ts, keys) => {
       for (const key of keys) {
         if (!this.owes(scope, ts, key)) continue;
         this.evaluations++;
-        if (this.carried.get(key) >= ts) continue;
-        if (missing++ === 0) first = [this.keys.keyOf(key), ts as Ts, this.insteadOf(key)];
+        if (this.carried.get(key) < ts) lacking.push({ key: this.keys.keyOf(key), id: key, ts: ts as Ts });
       }
     });
     due.deleteRange(0, event.checkpoint, true);
-    if (first === null) return;
     const { changefeed, checkpoint } = event;
-    const says = ['checkpoint-soundness.lacks', changefeed, checkpoint, ...first, missing - 1] as const;
-    report(this.violation(record, 0, 0, says));
+    // A second changefeed can overwrite a change that has arrived, but cannot keep one from arriving.
+    const groups = this.choices.splitByCause(this.id, lacking, ({ key, id, ts }) =>
+      this.overwritten.get(id) >= ts ? this.choices.secondWriterOf(key) : null,
+    );
+    for (const { cause, wrong } of groups) {
+      const [{ key, id, ts }] = wrong;
+      const says = [
+        'checkpoint-soundness.lacks',
+        changefeed,
+        checkpoint,
+        key,
+        ts,
+        this.insteadOf(id),
+        wrong.length - 1,
+      ] as const;
+      report(this.violation(record, 0, 0, says, cause));
+    }
   }
 
   private owes(scope: ChangefeedScope, ts: number, key: number): boolean {

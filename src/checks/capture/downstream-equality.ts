@@ -120,6 +120,8 @@ export class DownstreamEquality extends CheckBase {
   private downstream = new Visible();
   /** Per key: the upstream timestamp of the version that the downstream cluster has a copy of. */
   private carried = new CopyOnWriteNumbers();
+  /** Per key: the newest upstream version whose copy was overwritten with an older one. */
+  private overwritten = new CopyOnWriteNumbers();
   /** For each key that differs between the clusters: the timestamp of the oldest upstream version that is known to be missing. */
   private missedTs = new CopyOnWriteNumbers();
   /**
@@ -254,6 +256,7 @@ export class DownstreamEquality extends CheckBase {
     copy.upstream = this.upstream.clone();
     copy.downstream = this.downstream.clone();
     copy.carried = this.carried.clone();
+    copy.overwritten = this.overwritten.clone();
     copy.missedTs = this.missedTs.clone();
     copy.counts = this.counts.clone();
     copy.firstUpstreamTs = this.firstUpstreamTs;
@@ -294,6 +297,9 @@ export class DownstreamEquality extends CheckBase {
           over ? mortal.expireS : expireS,
         )
       ) {
+        const replaced = this.carried.get(key);
+        if (write.sourceTs < replaced && replaced > this.overwritten.get(key))
+          this.overwritten.set(key, replaced);
         this.carried.set(key, write.sourceTs);
         this.missedTs.set(key, this.upstream.ts.get(key));
         if (mortal === null || over) this.early.delete(key);
@@ -399,14 +405,8 @@ export class DownstreamEquality extends CheckBase {
       if (!rangeContains(event, encodeRawKey(name))) continue;
       this.evaluations++;
       if (this.status(key) === 'equal') continue;
-      const violation = this.violation(record, 0, 0, [
-        'downstream-equality.not-restored',
-        event.backupTs,
-        name,
-        ts,
-      ]);
-      const cause = this.tooLate.get(key);
-      report(cause === undefined ? violation : { ...violation, cause });
+      const says = ['downstream-equality.not-restored', event.backupTs, name, ts] as const;
+      report(this.violation(record, 0, 0, says, this.tooLate.get(key)));
     }
   }
 
@@ -416,33 +416,40 @@ export class DownstreamEquality extends CheckBase {
     this.forgive(record.at);
     if (!this.hasSomethingToCompare() || this.comparedAt === this.changes) return;
     this.comparedAt = this.changes;
-    const owed = new Counts();
-    for (let key = 0; key < this.keys.size; key++) if (this.inScope(key)) owed[this.status(key)]++;
-    const { keys, missing, stale, extra } = owed.comparison();
-    this.evaluations += keys + extra;
-    const wrong = missing + stale + extra;
-    if (wrong === 0) return;
-    const counts = [wrong, keys + extra, missing, stale, extra] as const;
-    const violation = this.violation(record, 0, 0, [
-      'downstream-equality.differs',
-      ...counts,
-      this.example(),
-    ]);
-    const lacking = [...this.tooLate].filter(
-      ([key]) => this.inScope(key) && !['none', 'equal'].includes(this.status(key)),
+    const compared = Array.from({ length: this.keys.size }, (_, id) => id).filter(
+      (id) => this.status(id) !== 'none' && this.inScope(id),
     );
-    const cause = this.restored && lacking.length === wrong ? lacking[0]?.[1] : undefined;
-    report(cause === undefined ? violation : { ...violation, cause });
+    this.evaluations += compared.length;
+    const differing = compared
+      .filter((id) => this.differs(id))
+      .map((id) => ({ id, key: this.keys.keyOf(id) }))
+      .sort((a, b) => (a.key < b.key ? -1 : 1));
+    for (const { cause, wrong } of this.choices.splitByCause(this.id, differing, ({ id }) =>
+      this.causeOf(id),
+    )) {
+      const count = (status: Status) => wrong.filter(({ id }) => this.status(id) === status).length;
+      const counts = [
+        wrong.length,
+        compared.length,
+        count('missing'),
+        count('stale'),
+        count('extra'),
+      ] as const;
+      const says = ['downstream-equality.differs', ...counts, this.differenceOf(wrong[0].id)] as const;
+      report(this.violation(record, 0, 0, says, cause));
+    }
   }
 
-  /** Describes the first key, in key order, that must be replicated and differs between the clusters. */
-  private example(): KeyDifference {
-    let found = -1;
-    for (let key = 0; key < this.keys.size; key++) {
-      const status = this.status(key);
-      if (status === 'none' || status === 'equal' || !this.inScope(key)) continue;
-      if (found < 0 || this.keys.keyOf(key) < this.keys.keyOf(found)) found = key;
-    }
+  /** Returns the command that explains why a key differs: a backup that missed it, or a second changefeed that overwrote its copy. */
+  private causeOf(key: number): CausingCommand | null {
+    const wasOverwritten = this.overwritten.get(key) >= this.upstream.ts.get(key);
+    return (
+      (this.restored ? this.tooLate.get(key) : undefined) ??
+      (wasOverwritten ? this.choices.secondWriterOf(this.keys.keyOf(key)) : null)
+    );
+  }
+
+  private differenceOf(found: number): KeyDifference {
     const name = this.keys.keyOf(found);
     const written = this.upstream.ts.get(found) as Ts;
     switch (this.status(found)) {

@@ -1,7 +1,7 @@
 import { hash32 } from '../../base/hash.ts';
 import { ddlVerbAndTable } from '../../model/catalogue.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
-import { isRecordKey } from '../../model/record-key.ts';
+import { isRecordKey, recordKey } from '../../model/record-key.ts';
 import { FLASHBACK_SYNCPOINTS_MAX } from '../../model/recovery.ts';
 import type { SyncpointPair } from '../../model/recovery.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
@@ -205,10 +205,10 @@ class PointInTime extends CheckBase {
       if (later && way === 'flashback') this.executed = this.executed.filter((each) => each !== name);
       if (!later && (way !== 'redo' || job.ts < (this.logged.get(changefeed.id) ?? TS_ZERO))) continue;
       this.evaluations++;
-      if (this.executed.includes(name) === later)
-        report(
-          this.violation(record, 0, 0, ['point-in-time.schema', claimedTs, ...ddlVerbAndTable(job), job.ts]),
-        );
+      if (this.executed.includes(name) !== later) continue;
+      const says = ['point-in-time.schema', claimedTs, ...ddlVerbAndTable(job), job.ts] as const;
+      const table = (job.after ?? job.before)?.id ?? 0;
+      report(this.violation(record, 0, 0, says, this.choices.secondWriterOf(recordKey(table, 0))));
     }
   }
 
@@ -259,17 +259,24 @@ class PointInTime extends CheckBase {
         !this.writes.isLate(key, primaryTs),
     );
     this.evaluations += owed.length;
-    const [first, ...more] = owed
+    const differing = owed
       .filter(
         (key) =>
           this.upstream.codeAt(this.keys.idOf(key), primaryTs) !==
           this.downstream.codeAt(this.keys.idOf(key), secondaryTs),
       )
-      .toSorted();
-    if (first === undefined) return;
-    const violation = this.violation(where, 0, 0, ['point-in-time.differs', primaryTs, first, more.length]);
-    const cause = this.overtaken.find(({ after, before }) => after < primaryTs && primaryTs < before)?.cause;
-    report(cause === undefined ? violation : { ...violation, cause });
+      .toSorted()
+      .map((key) => ({ key }));
+    const redo = this.overtaken.find(({ after, before }) => after < primaryTs && primaryTs < before)?.cause;
+    const groups = this.choices.splitByCause(
+      this.id,
+      differing,
+      ({ key }) => redo ?? this.choices.secondWriterOf(key),
+    );
+    for (const { cause, wrong } of groups) {
+      const says = ['point-in-time.differs', primaryTs, wrong[0].key, wrong.length - 1] as const;
+      report(this.violation(where, 0, 0, says, cause));
+    }
   }
 }
 

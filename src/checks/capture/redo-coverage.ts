@@ -60,14 +60,16 @@ class Log {
 class RedoCoverage extends CheckBase {
   private readonly writes: AppliedWriteTracker;
   private readonly owed: ReplicatedTables;
+  private readonly choices: SharedCheckState['choices'];
 
   constructor(
-    { writes, owed }: SharedCheckState,
+    { writes, owed, choices }: SharedCheckState,
     private logs: readonly Log[],
   ) {
     super(INFO, writes);
     this.writes = writes;
     this.owed = owed;
+    this.choices = choices;
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
@@ -144,7 +146,8 @@ class RedoCoverage extends CheckBase {
     this.evaluations++;
     if (ts <= resolved) return;
     const says = ['redo-coverage.outrun', changefeed.id, key, ts, resolved] as const;
-    report(this.violation(where, write?.region ?? 0, write?.store ?? 0, says));
+    const cause = write === undefined ? null : this.choices.secondWriterOf(key);
+    report(this.violation(where, write?.region ?? 0, write?.store ?? 0, says, cause));
   }
 
   private onReached(log: Log, resolved: Ts, record: TraceRecord, report: ReportViolation): void {

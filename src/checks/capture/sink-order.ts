@@ -10,7 +10,7 @@ const INFO = {
     'A capture writes the changes of a key in timestamp order, and writes no change before the resolved ts of its span has passed it.',
   source: 'rfcs: text/0083-rawkv-change-data-capture.md; migration#147',
   noticeable: true,
-  kinds: ['span.table-state', 'puller.resolved', 'sink.wrote'],
+  kinds: ['span.table-state', 'puller.resolved', 'sink.wrote', 'sink.discarded'],
 } as const satisfies CheckInfo;
 
 /**
@@ -43,6 +43,7 @@ class SinkOrder extends CheckBase {
         return;
       }
       case 'sink.wrote':
+      case 'sink.discarded':
         this.onWrote(event, record, report);
         return;
     }
@@ -62,7 +63,11 @@ class SinkOrder extends CheckBase {
     return fresh;
   }
 
-  private onWrote(event: EventOf<'sink.wrote'>, record: TraceRecord, report: ReportViolation): void {
+  private onWrote(
+    event: EventOf<'sink.wrote' | 'sink.discarded'>,
+    record: TraceRecord,
+    report: ReportViolation,
+  ): void {
     const { capture, span, key, ts } = event;
     const pipeline = this.pipelines.get(nameOf(event));
     if (pipeline === undefined) return;

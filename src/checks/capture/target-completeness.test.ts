@@ -36,12 +36,12 @@ test('reports each change that a checkpoint passed over', () => {
   ]);
 });
 
-test('owes nothing from before the start, nor raw keys to a target of tables, nor anything to a black hole', () => {
+test('owes nothing from before the start, nor raw keys to a target of tables', () => {
   expect(runCheck(targetCompletenessCheck, changefeed().write('a', 5).checkpoint(30, 'cf-2')).words).toEqual(
     [],
   );
-  for (const sink of ['s3://b/p?protocol=csv', 'blackhole://'])
-    expect(
-      runCheck(targetCompletenessCheck, changefeed(sink).write('a', 10).checkpoint(30, 'cf-2')).words,
-    ).toEqual([]);
+  const lacking = (sink: string) =>
+    runCheck(targetCompletenessCheck, changefeed(sink).write('a', 10).checkpoint(30, 'cf-2')).words;
+  expect(lacking('s3://b/p?protocol=csv')).toEqual([]);
+  expect(lacking('blackhole://')).toHaveLength(1);
 });

@@ -32,10 +32,10 @@ const INFO = {
   id: 'target-completeness',
   title: 'Queues, files and databases get every change',
   words:
-    'When a changefeed publishes a checkpoint, every change up to it has reached its queue, object storage or SQL database. A later change of the same key counts instead if an incremental scan sent it in place of the earlier one.',
+    'When a changefeed publishes a checkpoint, every change up to it has reached its queue, object storage or SQL database, or was handed to its blackhole. A later change of the same key counts instead if an incremental scan sent it in place of the earlier one.',
   source: 'tiflow: cdc/owner/ddl_sink.go (EmitCheckpointTs)',
   noticeable: true,
-  only: 'changefeeds that write to a queue, to object storage or to an SQL database',
+  only: 'changefeeds that write to a queue, to object storage, to an SQL database or to a blackhole',
   kinds: [
     'changefeed.writes-to',
     'changefeed.overwritten',
@@ -45,6 +45,7 @@ const INFO = {
     'queue.appended',
     'storage.put',
     'sql.committed',
+    'sink.discarded',
     'changefeed.checkpoint',
   ],
 } as const satisfies CheckInfo;
@@ -114,7 +115,8 @@ class TargetCompleteness extends CheckBase {
    * changes.
    */
   private left = new Map<string, Debt>();
-  private changefeeds = new Map<number, ChangefeedId>();
+  /** By request id, the changefeeds that subscribed with it. Each capture numbers its own requests. */
+  private changefeeds = new Map<number, readonly ChangefeedId[]>();
   private readonly writes: AppliedWriteTracker;
   private readonly owed: ReplicatedTables;
   private readonly keys: KeyIdTable;
@@ -186,8 +188,11 @@ class TargetCompleteness extends CheckBase {
       case 'changefeed.state-changed':
         if (event.state !== 'removed') return;
         this.end(event.changefeed);
-        for (const [request, id] of this.changefeeds)
-          if (id === event.changefeed) this.changefeeds.delete(request);
+        for (const [request, ids] of this.changefeeds)
+          this.changefeeds.set(
+            request,
+            ids.filter((id) => id !== event.changefeed),
+          );
         return;
       case 'changefeed.overwritten': {
         const debt = this.debts.get(event.changefeed);
@@ -202,17 +207,16 @@ class TargetCompleteness extends CheckBase {
       case 'cdc.subscribed':
         this.onSubscribed(event);
         return;
-      case 'cdc.sent': {
-        const debt = this.debts.get(this.changefeeds.get(event.requestId) ?? '');
-        if (debt === undefined || event.from !== 'scan') return;
-        if (event.ts > (debt.scanned.get(event.key) ?? 0)) debt.scanned.set(event.key, event.ts);
-        debt.tally.touch(this.keys.idOf(event.key));
+      case 'cdc.sent':
+        if (event.from === 'scan') this.onScanned(event);
         return;
-      }
+      case 'sink.discarded':
+        this.onArrived(event.changefeed, [event.key], [event.ts], false);
+        return;
       case 'queue.appended':
       case 'storage.put':
       case 'sql.committed':
-        this.onArrived(event);
+        this.onArrived(event.changefeed, event.keys, event.tss, event.kind === 'sql.committed');
         return;
       case 'changefeed.checkpoint':
         this.onCheckpoint(event, record, report);
@@ -258,8 +262,8 @@ class TargetCompleteness extends CheckBase {
     if (this.debts.get(changefeed)?.sink === sink) return;
     this.end(changefeed);
     const spec = parseSinkUri(sink);
-    if (!spec.ok || !('server' in spec.value)) return;
-    const debt = new Debt(sink, !takesRawKeys(spec.value), this.keys);
+    if (!spec.ok || spec.value.kind === 'tikv') return;
+    const debt = new Debt(sink, spec.value.kind !== 'blackhole' && !takesRawKeys(spec.value), this.keys);
     this.debts.set(changefeed, debt);
     const before = this.left.get(sinkTargetOf(sink));
     if (before === undefined || before.range === null) return;
@@ -292,7 +296,7 @@ class TargetCompleteness extends CheckBase {
   }: EventOf<'cdc.subscribed'>): void {
     const debt = this.debts.get(changefeed);
     if (debt === undefined) return;
-    this.changefeeds.set(requestId, changefeed);
+    this.changefeeds.set(requestId, [...new Set(this.changefeeds.get(requestId)).add(changefeed)]);
     const { range, startTs } = debt;
     debt.range = range === null ? { startKey, endKey } : coveringRange(range, { startKey, endKey });
     if (startTs === null || (checkpointTs < startTs && !debt.overwritten)) debt.startTs = checkpointTs;
@@ -308,12 +312,21 @@ class TargetCompleteness extends CheckBase {
       for (const debt of debts.values()) if (!debt.tablesOnly || isRowKey(key)) debt.owed.push({ key, ts });
   }
 
-  private onArrived({
-    kind,
-    changefeed,
-    keys,
-    tss,
-  }: EventOf<'queue.appended' | 'storage.put' | 'sql.committed'>): void {
+  private onScanned({ requestId, key, ts }: EventOf<'cdc.sent'>): void {
+    for (const changefeed of this.changefeeds.get(requestId) ?? []) {
+      const debt = this.debts.get(changefeed);
+      if (ts > (debt?.scanned.get(key) ?? 0)) debt?.scanned.set(key, ts);
+      debt?.tally.touch(this.keys.idOf(key));
+    }
+  }
+
+  /** Records changes that reached a target. `replaces` is true if the target keeps the last write of a key, even an older one. */
+  private onArrived(
+    changefeed: ChangefeedId,
+    keys: readonly string[],
+    tss: readonly Ts[],
+    replaces: boolean,
+  ): void {
     const debt = this.debts.get(changefeed);
     if (debt === undefined) return;
     keys.forEach((key, i) => {
@@ -322,7 +335,7 @@ class TargetCompleteness extends CheckBase {
       debt.there.set(key, [...(debt.there.get(key) ?? []), ts]);
       debt.overtaken.delete(key);
       const id = this.keys.idOf(key);
-      if (kind === 'sql.committed' || ts > debt.shown.get(id)) debt.shown.set(id, ts);
+      if (replaces || ts > debt.shown.get(id)) debt.shown.set(id, ts);
       debt.tally.touch(id);
     });
   }
@@ -359,8 +372,7 @@ class TargetCompleteness extends CheckBase {
     if (due.length === 0) return;
     debt.owed = debt.owed.filter(({ ts }) => ts > checkpoint);
     this.countSkipped(changefeed, debt, due);
-    let missing = 0;
-    let first: readonly [key: string, ts: Ts] | null = null;
+    const lacking: Debt['owed'] = [];
     for (const { key, ts } of due) {
       const { range, startTs } = debt;
       const mine =
@@ -372,8 +384,7 @@ class TargetCompleteness extends CheckBase {
       }
       this.evaluations++;
       const there = debt.there.get(key) ?? [];
-      if (there.includes(ts)) continue;
-      if (missing++ === 0) first = [key, ts];
+      if (!there.includes(ts)) lacking.push({ key, ts });
     }
     // Forget the delivered versions at or below the checkpoint: only later ones will be looked up again.
     for (const [key, tss] of debt.there) {
@@ -381,16 +392,11 @@ class TargetCompleteness extends CheckBase {
       if (left.length === 0) debt.there.delete(key);
       else if (left.length < tss.length) debt.there.set(key, left);
     }
-    if (first !== null)
-      report(
-        this.violation(record, 0, 0, [
-          'target-completeness.lacks',
-          changefeed,
-          checkpoint,
-          ...first,
-          missing - 1,
-        ]),
-      );
+    for (const { cause, wrong } of this.choices.splitByCause(this.id, lacking)) {
+      const [{ key, ts }] = wrong;
+      const says = ['target-completeness.lacks', changefeed, checkpoint, key, ts, wrong.length - 1] as const;
+      report(this.violation(record, 0, 0, says, cause));
+    }
   }
 }
 

@@ -21,7 +21,7 @@ const INFO = {
   source: 'tiflow: cdc/owner/ddl_manager.go',
   noticeable: true,
   only: SCHEMA_CHECK_PRECONDITION,
-  kinds: [...CHANGEFEED_EVENT_KINDS, 'sink.wrote', 'ddl.applied', 'ddl.finished'],
+  kinds: [...CHANGEFEED_EVENT_KINDS, 'sink.wrote', 'sink.discarded', 'ddl.applied', 'ddl.finished'],
 } as const satisfies CheckInfo;
 
 class DdlOrder extends SchemaCheck {
@@ -34,7 +34,7 @@ class DdlOrder extends SchemaCheck {
     // index.
     if (event.kind === 'ddl.applied' || event.kind === 'ddl.finished')
       raiseHighWaterMark(changefeed, `job ${event.version}`, 1);
-    if (event.kind !== 'sink.wrote') return;
+    if (event.kind !== 'sink.wrote' && event.kind !== 'sink.discarded') return;
     const { key, ts } = event;
     const table = tableOfKey(key);
     // Skip a row that is no newer than one already written to its table: the table's former capture may be repeating it.

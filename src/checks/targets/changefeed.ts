@@ -21,6 +21,8 @@ export interface WatchedChangefeed {
   readonly place: string;
   readonly isDatabase: boolean;
   readonly tablesOnly: boolean;
+  /** True if the scenario itself gives the changefeed keys that its format cannot carry. */
+  readonly isUnfit: boolean;
   readonly scopes: ChangefeedScopes;
   checkpoint: Ts;
   /** The number of the last upstream version that was added to `due`, the versions waiting to be compared with the sink's destination. */
@@ -92,7 +94,11 @@ export function changefeedTargetCaveats(
       ...{ ...damage, id: `${check}/shared/${id}`, size: shared.count, unit: 'findings', keys: [] },
       says: ['damage.findings', check, shared.count, shared.first],
     });
-  if (ahead > 0) all.push({ ...undeliveredChangesCaveat(changefeed, check), unfinishedBy: id });
+  if (ahead > 0)
+    all.push({
+      ...{ id: `${check}/unfinished/${id}`, kind: 'not-judged', check, cause: null, unfinishedBy: id },
+      ...{ size: ahead, unit: 'changes', keys: [], says: ['unjudged.unfinished', id, ahead] },
+    });
   return all;
 }
 
@@ -101,11 +107,4 @@ function newestRawWrite(choices: ForfeitedGuarantees): CausingCommand | null {
     (action) => choices.command(action) ?? [],
   );
   return writes.toSorted((a, b) => a.command - b.command).at(-1) ?? null;
-}
-
-export function undeliveredChangesCaveat({ id, place, ahead }: WatchedChangefeed, check: string): Caveat {
-  return {
-    ...{ id: `${check}/unfinished/${id}/${place}`, kind: 'not-judged', check, cause: null },
-    ...{ size: ahead, unit: 'changes', keys: [], says: ['unjudged.unfinished', id, ahead] },
-  };
 }

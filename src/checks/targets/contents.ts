@@ -14,7 +14,7 @@ import type { ChangefeedScope } from '../basis/changefeed-scopes.ts';
 import type { TargetBacklog, CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { tableLookupFor } from './row-schema.ts';
-import { mustReplicate, changefeedTargetCaveats, undeliveredChangesCaveat } from './changefeed.ts';
+import { mustReplicate, changefeedTargetCaveats } from './changefeed.ts';
 import type { WatchedChangefeed } from './changefeed.ts';
 import { digestOfValue, VersionHistory } from './history.ts';
 import { TargetState } from './target-state.ts';
@@ -73,11 +73,6 @@ class TargetContents extends CheckBase {
   private changefeeds = new Map<ChangefeedId, WatchedChangefeed>();
   private places = new Map<string, TargetState>();
   private lyingDisks = new Map<ProcessId, Durable>();
-  /**
-   * For each sink destination, the warning about what a removed changefeed left undelivered there. Dropped when another changefeed writes
-   * to it.
-   */
-  private abandoned = new Map<string, Caveat>();
   private drained = false;
 
   constructor(private readonly basis: SharedCheckState) {
@@ -92,7 +87,7 @@ class TargetContents extends CheckBase {
         if (mustReplicate(changefeed, write.key, write.ts, this.basis.owed)) changefeed.ahead++;
     });
     const { event } = record;
-    const say: Say = (says, cause = null) => report({ ...this.violation(record, 0, 0, says), cause });
+    const say: Say = (says, cause = null) => report(this.violation(record, 0, 0, says, cause));
     const changefeed = 'changefeed' in event ? this.changefeeds.get(event.changefeed) : undefined;
     switch (event.kind) {
       case 'changefeed.writes-to':
@@ -113,8 +108,6 @@ class TargetContents extends CheckBase {
       case 'changefeed.state-changed':
         if (changefeed === undefined || (event.state !== 'finished' && event.state !== 'removed')) return;
         if (event.state === 'finished') this.judge(changefeed, true, say);
-        else if (changefeed.ahead > 0)
-          this.abandoned.set(changefeed.place, undeliveredChangesCaveat(changefeed, this.id));
         this.changefeeds.delete(changefeed.id);
         return;
       case 'run.drained':
@@ -142,9 +135,7 @@ class TargetContents extends CheckBase {
     const changefeed = this.changefeeds.get(id);
     if (changefeed === undefined) return;
     changefeed.isComplete = true;
-    this.judge(changefeed, false, (says, cause = null) =>
-      report({ ...this.violation(record, 0, 0, says), cause }),
-    );
+    this.judge(changefeed, false, (says, cause = null) => report(this.violation(record, 0, 0, says, cause)));
   }
 
   arrivals(): readonly TargetBacklog[] {
@@ -152,10 +143,9 @@ class TargetContents extends CheckBase {
   }
 
   caveats(): readonly Caveat[] {
-    const ofChangefeeds = [...this.changefeeds.values()].flatMap((changefeed) =>
+    return [...this.changefeeds.values()].flatMap((changefeed) =>
       changefeedTargetCaveats(changefeed, this.id, this.basis.choices),
     );
-    return [...this.abandoned.values(), ...ofChangefeeds];
   }
 
   clone(basis: SharedCheckState): TargetContents {
@@ -170,7 +160,6 @@ class TargetContents extends CheckBase {
       });
     copy.places = cloned(this.places);
     copy.lyingDisks = new Map(this.lyingDisks);
-    copy.abandoned = new Map(this.abandoned);
     copy.drained = this.drained;
     return copy;
   }
@@ -182,8 +171,11 @@ class TargetContents extends CheckBase {
     const target = spec.value;
     const { server } = target;
     const place = `${server} ${topicOrRoot(target)}`;
-    this.abandoned.delete(place);
+    const isUnfit = this.basis.changefeeds.some(
+      (each) => each.id === id && each.sink === sink && each.isUnfit === true,
+    );
     this.changefeeds.set(id, {
+      isUnfit,
       ...{ id, sink, server, place, isDatabase: target.kind === 'mysql', tablesOnly: !takesRawKeys(target) },
       ...{ scopes: new ChangefeedScopes(), checkpoint: TS_ZERO, seen: 0, ahead: 0, dropped: 0, shared: null },
       ...{ due: new Set(), holders: new Map(), wrong: new Set(), isComplete: false },
@@ -292,24 +284,27 @@ class TargetContents extends CheckBase {
 
   /** Judges the versions that the changefeed's checkpoint has passed. `finished` means that later ones will never arrive. */
   private judge(changefeed: WatchedChangefeed, finished: boolean, say: Say): void {
-    const { id, checkpoint } = changefeed;
+    const { id, server, checkpoint } = changefeed;
     const scope = changefeed.scopes.get(id);
     if (scope === null) return;
-    const wrong = this.settleDue(changefeed, scope, finished);
-    const [first] = wrong;
-    if (first === undefined) return;
-    const { key, last } = first;
-    const culprit = last?.culprit ?? ['culprit.none'];
-    const says: ViolationStatement = changefeed.isDatabase
-      ? ['target-contents.differs', id, changefeed.server, ...this.compareRows(changefeed), key, culprit]
-      : ['target-contents.lacks', id, changefeed.server, wrong.length, checkpoint, key, culprit];
-    const cause = this.causeOf(changefeed, last);
-    if (cause !== null || (last?.changefeed ?? id) === id) say(says, cause);
-    else
-      changefeed.shared = {
-        count: (changefeed.shared?.count ?? 0) + 1,
-        first: changefeed.shared?.first ?? says,
-      };
+    const found = this.settleDue(changefeed, scope, finished);
+    const causeOf = ({ last }: Wrong) => this.causeOf(changefeed, last);
+    for (const { cause, wrong } of this.basis.choices.splitByCause(this.id, found, causeOf, [server])) {
+      const isOwn = ({ last }: Wrong) => cause !== null || (last?.changefeed ?? id) === id;
+      const own = wrong.find(isOwn);
+      const { key, last } = own ?? wrong[0];
+      const culprit = last?.culprit ?? ['culprit.none'];
+      const says: ViolationStatement =
+        changefeed.isDatabase && culprit[0] !== 'culprit.format'
+          ? ['target-contents.differs', id, server, ...this.compareRows(changefeed), key, culprit]
+          : ['target-contents.lacks', id, server, wrong.length, checkpoint, key, culprit];
+      if (own !== undefined) say(says, cause);
+      else
+        changefeed.shared = {
+          count: (changefeed.shared?.count ?? 0) + 1,
+          first: changefeed.shared?.first ?? says,
+        };
+    }
   }
 
   /** Returns the command that is to blame for a wrong value left by the write `last`, or null if none is. */
@@ -353,7 +348,8 @@ class TargetContents extends CheckBase {
       if (row !== undefined && !finished && this.isPutOff(row, changefeed, version)) continue;
       due.delete(version);
       if (!mustReplicate(changefeed, key, ts, this.basis.owed)) {
-        if (ts > scope.startTs && scopeCoversChange(scope, key, ts, this.basis.owed)) changefeed.dropped++;
+        if (ts > scope.startTs && scopeCoversChange(scope, key, ts, this.basis.owed))
+          wrong.push(...this.onDropped(changefeed, key));
         continue;
       }
       // A database keeps only a key's newest version, and a scan of raw keys sends only the newest, so older ones are not required.
@@ -367,6 +363,17 @@ class TargetContents extends CheckBase {
       noteJudged(changefeed, keyId, isWrong);
     }
     return wrong;
+  }
+
+  /** Handles a change that the sink's format cannot carry. It is a mismatch, unless a command chose that sink or wrote the stray key. */
+  private onDropped(changefeed: WatchedChangefeed, key: string): Wrong[] {
+    if (!changefeed.isUnfit) {
+      changefeed.dropped++;
+      return [];
+    }
+    this.evaluations++;
+    mark(changefeed.wrong, this.basis.keys.idOf(key), true);
+    return [{ key, last: { changefeed: changefeed.id, culprit: ['culprit.format'] } }];
   }
 
   /**

@@ -1,5 +1,5 @@
 import type { FailedSeed, SweepFindings, WithSeed, SweepReport } from '../../headless/sweep-report.ts';
-import { isSweepInconclusive, seedCount } from '../../headless/sweep-report.ts';
+import { isSweepInconclusive, seedCount, isJudgedInPart } from '../../headless/sweep-report.ts';
 import { formatTimeToMs, US_PER_MS } from '../../model/time.ts';
 import { caveatLines } from '../../model/report.ts';
 import { timersText } from '../../model/timers.ts';
@@ -23,7 +23,7 @@ export function summaryText(report: SweepReport): string {
   const paths = Object.entries(report.paths);
   const counts = report.nemesis || report.mix ? [actions, paths, Object.entries(report.agents)] : [paths];
   const found = [
-    ...(judged < seeds ? [`${judged} judged`] : []),
+    ...(judged < seeds && !isJudgedInPart(report) ? [`${judged} judged`] : []),
     `${failures.length} ${failures.length === 1 ? 'failure' : 'failures'}`,
     ...(damage.length > 0 ? [`${seedsIn(damage).length} with damage`] : []),
     ...(coverage.complete ? [] : [`${seedCount(coverage, coverage.shard) - seeds} not run`]),
@@ -50,13 +50,14 @@ const WHY: Readonly<Record<Exclude<WhyNotJudged, 'recovery'>, string>> = {
 };
 
 /** Says on how many seeds the checks reached no verdict and why, using the first reason of each seed. */
-function unjudgedText({ seeds, judged, notJudged }: SweepReport): string {
+function unjudgedText(report: SweepReport): string {
+  const { seeds, judged, notJudged } = report;
   const firsts = notJudged.filter(({ seed }, i) => notJudged[i - 1]?.seed !== seed);
   // Sweep reports of earlier versions do not say why a seed was not judged.
   const reasons = new Set(
     firsts.map(({ why, words }) => (why === 'recovery' ? words.split(':')[0] : (WHY[why] ?? WHY.check))),
   );
-  return `${seeds - judged} not judged (${[...reasons].join('; ')})`;
+  return `${seeds - judged} ${isJudgedInPart(report) ? 'judged only in part' : 'not judged'} (${[...reasons].join('; ')})`;
 }
 
 /**

@@ -54,6 +54,7 @@ import type { ReaderTotals } from '../reads/index.ts';
 import { SketchedTimeSeries } from '../figures/observations.ts';
 import { changefeedLags } from '../outcome/delivery.ts';
 import type { Run } from '../run/run.ts';
+import { whyNotCarried } from '../../scenario/document/sinks.ts';
 
 /**
  * The most time-axis marks and incidents that a run keeps. No time axis has room for more, and later ones are still in the trace. Commands
@@ -446,11 +447,16 @@ const MARK_OF: Readonly<Partial<Record<string, TimeAxisMark['kind']>>> = {
 
 /** Creates the checks for a new run. */
 export function createCheckRunner(scenario: ScenarioDoc, checks?: readonly string[]): CheckRunner {
+  const { changefeeds, streaming = [] } = scenario.cluster;
   return CheckRunner.of(
     SharedCheckState.of(
       scenario.config,
       hasPoints(scenario),
-      scenario.cluster.changefeeds,
+      changefeeds.map((spec) => ({
+        ...spec,
+        streams: streaming.filter(({ changefeed }) => changefeed === spec.id).map(({ id }) => id),
+        isUnfit: whyNotCarried(spec, scenario) !== null,
+      })),
       scenario.cluster.tables,
       hasReadWorkloads(scenario)
         ? Math.max(...readWorkloadsOf(scenario).map(({ stalenessUs }) => stalenessUs))

@@ -68,7 +68,8 @@ export class CheckRunner {
   }
 
   observe(record: TraceRecord): void {
-    const { writes, txns, choices, lost, owed } = this.basis;
+    const { writes, txns, choices, lost, owed, abandoned } = this.basis;
+    abandoned.observe(record);
     owed.observe(record.event);
     choices.observe(record, owed);
     lost.observe(record);
@@ -113,7 +114,7 @@ export class CheckRunner {
       ...{ size: count, unit: 'findings', keys: [], says: ['damage.findings', check, count, says] },
     }));
     const measured = this.checks.flatMap((check) => check.caveats?.(now) ?? []);
-    return [...this.basis.lost.caveats(), ...measured, ...findings];
+    return [...this.basis.lost.caveats(), ...this.basis.abandoned.caveats(), ...measured, ...findings];
   }
 
   /** How the downstream cluster's data compares with the upstream's; null before there is a changefeed. */
@@ -222,7 +223,7 @@ export class CheckRunner {
   }
 
   private readonly report = (violation: Violation): void => {
-    const cause = violation.cause ?? this.basis.choices.forfeiting(violation.check);
+    const cause = violation.cause ?? this.basis.choices.forfeiting(violation);
     if (cause !== null && !this.isStrict) {
       this.onConsequence(violation, cause);
       return;

@@ -83,7 +83,7 @@ export function buildRunReport(run: Run, analysis: RunAnalysis): Report {
     transactions: analysis.transactions.report(world.now),
     drained: watch.rest.drained,
     incidents: incidents.map(({ at, event }) => ({ atMs: at / US_PER_MS, words: describe(event) })),
-    warnings: [...runWarnings(run, outcome), ...caveatWarnings(caveats, scenario)],
+    warnings: [...runWarnings(run, outcome, caveats), ...caveatWarnings(caveats, scenario)],
   };
 }
 

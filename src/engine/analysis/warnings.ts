@@ -21,7 +21,11 @@ import { pdOf } from '../servers/pd.ts';
 import type { Outage } from '../outcome/outages.ts';
 
 /** Returns a report's warnings: facts that violate no guarantee but are worth knowing, such as outages and commands that had no effect. */
-export function runWarnings(run: Run, { delivery, notCarriedOut }: Outcome): string[] {
+export function runWarnings(
+  run: Run,
+  { delivery, notCarriedOut }: Outcome,
+  caveats: readonly Caveat[],
+): string[] {
   const { scenario, world, watch, conductor } = run;
   const warnings = [true, false].flatMap((hasMajority) =>
     outageWarning(
@@ -29,9 +33,9 @@ export function runWarnings(run: Run, { delivery, notCarriedOut }: Outcome): str
       world.now,
     ),
   );
-  for (const command of scenario.commands.slice(0, conductor.executed)) {
+  for (const [i, command] of scenario.commands.slice(0, conductor.executed).entries()) {
     const reason = whyFaultIsFutile(resolveProcessRoles(command, world), world);
-    if (reason !== null)
+    if (reason !== null && !caveats.some(({ cause }) => cause?.command === i))
       warnings.push(
         `${formatTimedCommand({ at: command.at, action: command })} changed nothing: ${formatStatement(reason, english)}`,
       );
@@ -65,8 +69,7 @@ export function runWarnings(run: Run, { delivery, notCarriedOut }: Outcome): str
 }
 
 /**
- * Warns of a slow store that keeps its leaders. A scenario runs only the PD schedulers that it names, so a cluster with PD's defaults might
- * have ended this outage.
+ * Warns of a slow store that keeps its leaders because the scenario has switched PD's default eviction off, as most stories do.
  */
 function slowStoreWarning({ world }: Run): string[] {
   const store = pdOf(world).state.unevictedSlowStore(world.now);

@@ -72,17 +72,19 @@ function whyNotRecovered(
 }
 
 /**
- * Returns a "not judged" warning for keys that the downstream cluster still lacks. Other kinds of target get this warning from their own
+ * Returns a "not judged" warning for keys that the downstream cluster or a blackhole still lacks. Other kinds of target get this warning from their own
  * check.
  */
 function uncompared({ id, target, lacking }: Delivery): Caveat[] {
-  if (target !== DOWNSTREAM_CLUSTER_TARGET_ID || lacking === null || lacking === 0) return [];
+  const check = target === null ? 'target-completeness' : 'downstream-equality';
+  if ((target !== null && target !== DOWNSTREAM_CLUSTER_TARGET_ID) || lacking === null || lacking === 0)
+    return [];
   const caveat = ofRun('check', ['unjudged.unfinished', id, lacking]);
   return [
     {
       ...caveat,
-      id: `downstream-equality/unfinished/${id}`,
-      check: 'downstream-equality',
+      id: `${check}/unfinished/${id}`,
+      check,
       size: lacking,
       unit: 'keys',
     },

@@ -30,14 +30,22 @@ export function outcomeOf(
   const delivery = changefeedAndViewStates(run, standing, at);
   const caveats = caveatsOf(run, standing, delivery);
   const violated = standing.checks.filter(({ violations }) => violations > 0);
+  const judged = standing.checks.filter(({ evaluations }) => evaluations > 0);
+  const excused = judged
+    .filter(
+      ({ id, violations }) =>
+        violations === 0 && caveats.some(({ kind, check }) => kind === 'damage' && check === id),
+    )
+    .map(({ id }) => id);
   const service = run.watch.service.report(run.world);
   const gaps = service.gaps.map((gap) => weighted(gap, run.scenario));
   const parts = {
     atMs: run.world.now / US_PER_MS,
     safety: {
-      judged: standing.checks.filter(({ evaluations }) => evaluations > 0).length,
+      judged: judged.length,
       violated: violated.map(({ id }) => id),
       noticed: violated.filter(({ noticeable }) => noticeable).map(({ id }) => id),
+      ...(excused.length > 0 && { excused }),
     },
     service: { ...service, gaps, waits: writeWaitCauses(at), lost: lostWriteCount(caveats) },
     ...(hasReadWorkloads(run.scenario) && { reads: readsOutcome(run, at) }),

@@ -56,6 +56,15 @@ export type CaptureEvent =
     }
   /** The downstream acknowledged this change as written. */
   | { kind: 'sink.wrote'; capture: CaptureId; changefeed: ChangefeedId; span: string; key: string; ts: Ts }
+  /** A blackhole was handed this change. */
+  | {
+      kind: 'sink.discarded';
+      capture: CaptureId;
+      changefeed: ChangefeedId;
+      span: string;
+      key: string;
+      ts: Ts;
+    }
   | { kind: 'sink.flushed'; capture: CaptureId; changefeed: ChangefeedId; span: string; ts: Ts }
   /** The owner persisted the changefeed's global checkpoint and resolved ts. */
   | {

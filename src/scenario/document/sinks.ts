@@ -75,8 +75,9 @@ function withRange(action: Changefeed & Pick<Action, 'do'>, earlier: readonly Ch
   return { ...action, startKey, endKey };
 }
 
-function whyNotCarried(
-  { sink = '', startKey = '', endKey = '' }: Changefeed,
+/** Returns why a changefeed's format cannot carry what the workloads write in its range; null if it can. */
+export function whyNotCarried(
+  { sink = '', startKey = '', endKey = '' }: Omit<Changefeed, 'changefeed'>,
   { workload, cluster }: ScenarioDoc,
 ): string | null {
   const spec = parseSinkUri(sink);

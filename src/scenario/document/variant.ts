@@ -10,6 +10,10 @@ import { withRuleSwitched } from '../rules/index.ts';
 import { setScenarioFields } from './set-fields.ts';
 import { whySinkIsUnfit } from './sinks.ts';
 import { omitDefaults } from './omit-defaults.ts';
+import { isDeepEqual } from '../../base/deep-equal.ts';
+import type { SimTime } from '../../model/time.ts';
+import { formatSeconds, formatTimedCommand } from '../actions/index.ts';
+import { headlessEndTime, settleTimeUs } from './continuation.ts';
 
 /**
  * The changes that make a variant of a scenario for comparison. The seed and the length stay the same unless `set` names them, so that both
@@ -62,6 +66,40 @@ export function applyVariantChanges(start: ScenarioDoc, changes: VariantChanges)
     };
   }
   return ok(scenario);
+}
+
+/**
+ * Sets the length of a run that was changed from `start`, so that every added command happens. Without `until`, the run goes on until the
+ * last one has had time to settle. With `until`, or if the change has set the length, a command after the end is refused.
+ */
+export function withRoomForCommands(
+  start: Pick<ScenarioDoc, 'commands' | 'untilUs'>,
+  changed: ScenarioDoc,
+  until: SimTime | null,
+  moment: SimTime | null = null,
+): Result<ScenarioDoc> {
+  const untilUs = until ?? headlessEndTime(changed, moment);
+  const last = changed.commands.findLast(
+    (command) => command.at >= untilUs && !start.commands.some((own) => isDeepEqual(own, command)),
+  );
+  const isFixed = until !== null || changed.untilUs !== start.untilUs;
+  if (last !== undefined && !isFixed)
+    return ok({ ...changed, untilUs: Math.min(LIMITS.untilUs, last.at + settleTimeUs(changed.config)) });
+  if (last === undefined || last.at === untilUs) return ok({ ...changed, untilUs });
+  const text = withoutSecretsInText(formatTimedCommand({ at: last.at, action: last }));
+  return fail(
+    `${JSON.stringify(text)} comes after the run's end at ${formatSeconds(untilUs)}; expected an earlier time or a longer run`,
+  );
+}
+
+/** Returns the runs of a comparison, each lengthened to the other's end if that one has a command after its own. */
+export function withRoomForEachOther(a: ScenarioDoc, b: ScenarioDoc): [ScenarioDoc, ScenarioDoc] {
+  const beside = (own: ScenarioDoc, other: ScenarioDoc) =>
+    other.commands.some(({ at }) => at >= own.untilUs && at < other.untilUs) &&
+    !isDeepEqual(own.commands, other.commands)
+      ? { ...own, untilUs: other.untilUs }
+      : own;
+  return [beside(a, b), beside(b, a)];
 }
 
 /** Reads `--off R-SORT --set workload.threads=8`, the flags of the headless runner. */

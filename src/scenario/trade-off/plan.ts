@@ -13,7 +13,7 @@ import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 import { filterWarnings } from '../document/filters.ts';
 import { setScenarioFields } from '../document/set-fields.ts';
 import { sinkWarnings } from '../document/sinks.ts';
-import { parseChanges, applyVariantChanges } from '../document/variant.ts';
+import { parseChanges, applyVariantChanges, withRoomForCommands } from '../document/variant.ts';
 import { baselineScenarioOf, publishedDesignOf } from '../library/design-of.ts';
 import { PUBLISHED_DESIGNS } from '../library/designs.ts';
 import { libraryDoc } from '../library/index.ts';
@@ -252,7 +252,8 @@ function othersOf(
 
 function withFlags(own: ScenarioDoc, flags: string): Result<{ baseline: ScenarioDoc }> {
   const changes = parseChanges(flags);
-  const baseline = changes.ok ? applyVariantChanges(own, changes.value) : changes;
+  const changed = changes.ok ? applyVariantChanges(own, changes.value) : changes;
+  const baseline = changed.ok ? withRoomForCommands(own, changed.value, changed.value.untilUs) : changed;
   return baseline.ok ? ok({ baseline: baseline.value }) : fail(`--against: ${baseline.error}`);
 }
 

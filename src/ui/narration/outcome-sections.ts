@@ -12,7 +12,7 @@ import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { say, tell, translateCheck } from '../strings/index.ts';
 import { withRealIds, withRealRegions } from '../subjects/imported.ts';
-import { isLockWaitGap } from '../../model/outcome.ts';
+import { isLockWaitGap, heldCount } from '../../model/outcome.ts';
 
 /** A scenario with the checks and the outcome of its run. Both a frame and a report can supply `checks` and `outcome`. */
 export interface RunWithOutcome {
@@ -78,7 +78,12 @@ function tellRealWait({ what, cause }: WaiterWithCause, scenario: ScenarioDoc): 
 
 function safetyOf({ checks, outcome: { safety } }: RunWithOutcome): string[] {
   const words = say.outcome;
-  if (safety.violated.length === 0) return [words.held(safety.judged)];
+  if (safety.violated.length === 0)
+    return [
+      safety.excused === undefined
+        ? words.held(safety.judged)
+        : words.excused(heldCount(safety), safety.excused.length),
+    ];
   const violated = checks
     .filter(({ id }) => safety.violated.includes(id))
     .map(({ id, title = id }) => words.violated(translateCheck(id, title)));

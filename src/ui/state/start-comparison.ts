@@ -2,7 +2,7 @@ import { isDeepEqual } from '../../base/deep-equal.ts';
 import { parseDuration } from '../../model/time.ts';
 import { interactiveEndTime } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { applyVariantChanges } from '../../scenario/document/variant.ts';
+import { applyVariantChanges, withRoomForCommands } from '../../scenario/document/variant.ts';
 import type { VariantChanges } from '../../scenario/document/variant.ts';
 import { say, tell } from '../strings/index.ts';
 import { compareRuns } from './comparison.ts';
@@ -40,6 +40,8 @@ export function startComparison(
   if (!variant.ok) return show({ stage: 'failed', error: tell(variant.error) });
   if (to === null || to < 1 || to > interactiveEndTime(scenario))
     return show({ stage: 'failed', error: say.errors.unknownTime(until) });
+  const fitting = withRoomForCommands(scenario, variant.value, to);
+  if (!fitting.ok) return show({ stage: 'failed', error: tell(fitting.error) });
   show({ stage: 'running', done: 0 });
   void compareRuns(
     () => page.startSpareEngine(work.signal),

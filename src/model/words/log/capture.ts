@@ -26,6 +26,8 @@ export const captureLogLines: LogLinesFor<CaptureEvent['kind']> = {
     `${capture} keeps ${used} bytes for the target of ${changefeed}, of at most ${quota}`,
   'sink.wrote': ({ changefeed, capture, key, ts }) =>
     `Changefeed ${changefeed}: ${capture} has written ${key} at ${formatTs(ts)} downstream`,
+  'sink.discarded': ({ changefeed, capture, key, ts }) =>
+    `Changefeed ${changefeed}: ${capture} has handed ${key} at ${formatTs(ts)} to the blackhole`,
   'sink.flushed': ({ changefeed, capture, span, ts }) =>
     `Changefeed ${changefeed}: ${capture} reports span ${span} as written downstream up to ${formatTs(ts)}`,
   'changefeed.checkpoint': ({ changefeed, checkpoint, heldBy }) =>

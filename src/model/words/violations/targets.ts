@@ -45,6 +45,7 @@ type MistakeSentences = {
 type CulpritSentences = {
   'culprit.none': [];
   'culprit.truncated': [];
+  'culprit.format': [];
   'culprit.former-writer': [process: ProcessId, at: SimTime];
   'culprit.overwritten': [process: ProcessId, path: string, at: SimTime];
 };
@@ -66,6 +67,7 @@ export const targetWords: TranslationsFor<TargetSentences> = {
   'mistake.type': (type) => `upstream the change was of type ${type}`,
   'mistake.old-value': 'its old value is not the row that upstream had before',
   'culprit.none': ': no late or overwriting write explains it',
+  'culprit.format': ': the sink’s format carries only tables',
   'culprit.truncated': ': a TRUNCATE removed it after it was written',
   'culprit.former-writer': (process, at) =>
     `: a statement from ${process} arrived at ${formatTimeToMs(at)}, after another capture had taken over`,

@@ -31,7 +31,7 @@ function sinkFor(target: SinkSpec, scope: SpanScope, startTs: Ts, context: Captu
     case 'mysql':
       return new SqlSink(scope, startTs, target);
     case 'blackhole':
-      return new BlackholeSink(startTs);
+      return new BlackholeSink(scope, startTs);
     default:
       return unreachable(target);
   }

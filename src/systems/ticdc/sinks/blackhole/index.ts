@@ -1,5 +1,7 @@
 import type { Ts } from '../../../../model/ts.ts';
-import type { SpanSink } from '../span-sink.ts';
+import type { CaptureContext } from '../../capture-context.ts';
+import type { MountedRow } from '../../ddl/mounter.ts';
+import type { SpanScope, SpanSink } from '../span-sink.ts';
 
 /** Takes everything and writes nothing: what capture alone costs. */
 export class BlackholeSink implements SpanSink {
@@ -7,9 +9,15 @@ export class BlackholeSink implements SpanSink {
   readonly queued = 0;
   readonly unanswered = 0;
 
-  constructor(private marked: Ts) {}
+  constructor(
+    private readonly scope: SpanScope,
+    private marked: Ts,
+  ) {}
 
-  enqueue(): void {}
+  enqueue({ key, ts }: MountedRow, { ctx, env }: CaptureContext): void {
+    const { changefeed, span } = this.scope;
+    ctx.trace({ kind: 'sink.discarded', capture: env.capture, changefeed, span, key, ts });
+  }
 
   mark(ts: Ts): void {
     this.marked = ts;
@@ -32,6 +40,6 @@ export class BlackholeSink implements SpanSink {
   }
 
   clone(): BlackholeSink {
-    return new BlackholeSink(this.marked);
+    return new BlackholeSink(this.scope, this.marked);
   }
 }

@@ -25,6 +25,8 @@ export const captureLines: LogLinesFor<CaptureEvent['kind']> = {
     `${capture} 为 ${changefeed} 的下游缓存 ${used} 字节，上限 ${quota}`,
   'sink.wrote': ({ changefeed, capture, key, ts }) =>
     `Changefeed ${changefeed}：${capture} 已把 ${formatTs(ts)} 的 ${key} 写到下游`,
+  'sink.discarded': ({ changefeed, capture, key, ts }) =>
+    `Changefeed ${changefeed}：${capture} 已把 ${formatTs(ts)} 的 ${key} 交给 blackhole`,
   'sink.flushed': ({ changefeed, capture, span, ts }) =>
     `Changefeed ${changefeed}：${capture} 报告 span ${span} 已向下游写到 ${formatTs(ts)}`,
   'changefeed.checkpoint': ({ changefeed, checkpoint, heldBy }) =>
