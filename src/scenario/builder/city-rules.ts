@@ -9,6 +9,7 @@ import { withZoneLabel } from '../document/placement.ts';
 import { cityPlacementRule as cityRule } from '../layouts/presets.ts';
 import { cityOfZone, upstreamCities, withCityNames } from './cities.ts';
 import { withFieldChanges, type EditResult, withClusterChanges } from './refusal.ts';
+import { refitRegions } from './placed-regions.ts';
 
 /** Replica placement by city, as the scenario editor shows it: the replicas in each city, and where leaders go. */
 export interface CityPlacement {
@@ -104,13 +105,13 @@ function withPlan(scenario: ScenarioDoc, wanted: CityPlacement): ScenarioDoc {
   const plan = { ...wanted, leaders: countIn(wanted, wanted.leaders) > 0 ? wanted.leaders : null };
   // Reset PD's `maxReplicas`, in which an imported cluster also has its number of replicas.
   const config = { ...scenario.config, pd: { ...scenario.config.pd, maxReplicas: 0 } };
-  return withClusterChanges(withCityNames({ ...scenario, config }), {
+  const next = withClusterChanges(withCityNames({ ...scenario, config }), {
     placement: { rules: rulesOf(scenario, plan) },
     replicas: totalOf(plan.replicas),
     pd: withFieldChanges(scenario.cluster.pd, { priorities: prioritiesOf(scenario, plan) }),
     leaderAz: undefined,
-    regions: undefined,
   });
+  return refitRegions(next, (id) => id, next.cluster.replicas);
 }
 
 /**
