@@ -2,6 +2,7 @@ import type { SimTime } from '../../model/time.ts';
 import { drawSvg, embeddedFonts } from '../image/export-image.ts';
 import { ATTRIBUTION_HEIGHT, type Attribution } from '../image/attribution.ts';
 import { paneToSvg } from '../image/svg.ts';
+import { limitedRangeI420 } from './limited-range.ts';
 
 export interface VideoPlan {
   readonly from: SimTime;
@@ -14,6 +15,13 @@ export interface VideoPlan {
 export const FRAMES_PER_S = 10;
 /** The most frames in an exported video. Each frame is rendered separately, so a screen recorder suits longer videos better. */
 export const VIDEO_FRAMES_MAX = 1_200;
+
+const LIMITED_RANGE = {
+  primaries: 'bt709',
+  transfer: 'iec61966-2-1',
+  matrix: 'smpte170m',
+  fullRange: false,
+} as const;
 
 export function videoFrameCount({ from, to, rate }: VideoPlan): number {
   return Math.max(1, Math.round(((to - from) / 1e6 / rate) * FRAMES_PER_S));
@@ -34,11 +42,11 @@ export async function renderVideo(
   // Video encoders need an even width and height.
   const [width, height] = [pane.clientWidth & ~1, pane.clientHeight & ~1];
   const canvas = new OffscreenCanvas(width, height + ATTRIBUTION_HEIGHT);
-  const ctx = canvas.getContext('2d');
+  const ctx = canvas.getContext('2d', { willReadFrequently: true });
   if (ctx === null) throw new Error('the browser gives no canvas');
   const target = new media.BufferTarget();
   const output = new media.Output({ format: new media.WebMOutputFormat(), target });
-  const source = new media.CanvasSource(canvas, { codec: 'vp8', bitrate: media.QUALITY_HIGH });
+  const source = new media.VideoSampleSource({ codec: 'vp8', bitrate: media.QUALITY_HIGH });
   output.addVideoTrack(source, { frameRate: FRAMES_PER_S });
   await output.start();
   const frames = videoFrameCount(plan);
@@ -50,7 +58,13 @@ export async function renderVideo(
     }
     const line = await show(Math.round(plan.from + ((plan.to - plan.from) * i) / Math.max(1, frames - 1)));
     await drawSvg(ctx, paneToSvg(pane, height, fonts, line));
-    await source.add(i / FRAMES_PER_S, 1 / FRAMES_PER_S);
+    const { data } = ctx.getImageData(0, 0, canvas.width, canvas.height);
+    const sample = new media.VideoSample(limitedRangeI420(data, canvas.width, canvas.height), {
+      ...{ format: 'I420', codedWidth: canvas.width, codedHeight: canvas.height, colorSpace: LIMITED_RANGE },
+      ...{ timestamp: i / FRAMES_PER_S, duration: 1 / FRAMES_PER_S },
+    });
+    await source.add(sample);
+    sample.close();
     const each = (performance.now() - began) / (i + 1);
     progress((i + 1) / frames, Math.ceil((each * (frames - i - 1)) / 1_000));
   }
