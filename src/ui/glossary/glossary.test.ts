@@ -3,8 +3,9 @@ import { RULES } from '../../scenario/rules/index.ts';
 import { libraryList } from '../../scenario/library/index.ts';
 import { LANGUAGES, say, loadLanguage } from '../strings/index.ts';
 import { TERM_REFERENCES } from './references.ts';
+import { searchTerms } from './search.ts';
 import { findTerm, splitTerms } from './split.ts';
-import { TERMS } from '../strings/terms.ts';
+import { termName, TERMS } from '../strings/terms.ts';
 import type { Term } from '../strings/terms.ts';
 
 const ALL: readonly Term[] = TERMS;
@@ -70,6 +71,27 @@ describe('the glossary', () => {
           .join(''),
       ).toBe(text);
     }
+  });
+
+  it.each([
+    ['Region', 'region'],
+    ['checkpoint', 'checkpoint'],
+    ['检查点', 'checkpoint'],
+    ['flash', 'flashback'],
+    ['switchover', 'switchover'],
+    ['P99', 'p99'],
+    ['deadlock', 'deadlock'],
+    ['tide', 'tide'],
+  ])('lists the term that is named %s first', (text, id) => {
+    expect(searchTerms(text)[0]?.id).toBe(id);
+  });
+
+  it('has Chinese headwords where Chinese has a name', () => {
+    expect([termName('term', 'zh'), termName('term', 'en'), termName('region', 'zh')]).toEqual([
+      '任期',
+      'term',
+      'Region',
+    ]);
   });
 
   it('is asked by names as the inspector has them', () => {

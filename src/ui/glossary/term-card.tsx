@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { termName } from '../strings/terms.ts';
 import type { TermId } from '../strings/terms.ts';
-import { usePage } from '../state/context.ts';
+import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import type { PopoverAnchorProps } from '../widgets/popover-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
@@ -18,12 +18,12 @@ export function TermCard({ first, ...place }: PopoverAnchorProps & { first: Term
 
 function Meaning({ first, close }: { first: TermId; close: () => void }) {
   const { store } = usePage();
-
+  const language = useUi((state) => state.language);
   const [id, setId] = useState(first);
   const { source, see } = TERM_REFERENCES[id];
   return (
     <div aria-live="polite">
-      <p className="chart-voice text-[17px] leading-[22px] font-medium">{termName(id)}</p>
+      <p className="chart-voice text-[17px] leading-[22px] font-medium">{termName(id, language)}</p>
       <p className="mt-1 text-xs text-ink-2">{say.meanings[id]}</p>
       <p className="mt-2 text-2xs text-ink-3">{source}</p>
       <div className="mt-2 flex flex-wrap items-center gap-[5px]">
@@ -34,7 +34,7 @@ function Meaning({ first, close }: { first: TermId; close: () => void }) {
             className="btn min-h-[24px] px-2 text-2xs"
             onClick={() => setId(other)}
           >
-            {termName(other)}
+            {termName(other, language)}
           </button>
         ))}
         <button

@@ -69,13 +69,15 @@ export const TERMS = [
   { id: 'one-pc', area: 'write', names: ['one-phase commit', '1PC'], zh: ['一阶段提交'] },
   { id: 'pessimistic-lock', area: 'write', names: ['pessimistic lock'], zh: ['悲观锁'] },
   { id: 'for-update-ts', area: 'write', names: ['for-update ts'] },
+  { id: 'deadlock', area: 'write', names: ['deadlock', 'deadlocks'], zh: ['死锁'] },
   { id: 'ttl', area: 'write', names: ['TTL'] },
   { id: 'cdc', area: 'cdc', names: ['CDC', 'change data capture'], zh: ['变更数据捕获'] },
   { id: 'endpoint', area: 'cdc', names: ['endpoint'] },
   { id: 'observe-id', area: 'cdc', names: ['observe id'] },
   { id: 'incremental-scan', area: 'cdc', names: ['incremental scan', 'incremental scans'], zh: ['增量扫描'] },
   { id: 'initialized', area: 'cdc', names: ['INITIALIZED'] },
-  { id: 'resolved-ts', area: 'cdc', names: ['resolved ts', 'resolved-ts'], zh: ['水位', '水位线', '水位图'] },
+  { id: 'resolved-ts', area: 'cdc', names: ['resolved ts', 'resolved-ts'], zh: ['水位', '水位线'] },
+  { id: 'tide', area: 'cdc', names: ['tide'], zh: ['水位图'] },
   { id: 'check-leader', area: 'cdc', names: ['CheckLeader', 'check leader'] },
   { id: 'safe-ts', area: 'cdc', names: ['safe ts'] },
   { id: 'stale-read', area: 'cdc', names: ['stale read', 'stale reads', 'DataIsNotReady'] },
@@ -97,13 +99,20 @@ export const TERMS = [
     zh: ['schema 变更', '表结构变更'],
   },
   { id: 'sink', area: 'ticdc', names: ['sink'] },
-  { id: 'checkpoint', area: 'ticdc', names: ['checkpoint', 'checkpoints', 'checkpointTs', 'checkpoint ts'] },
+  {
+    id: 'checkpoint',
+    area: 'ticdc',
+    names: ['checkpoint', 'checkpoints', 'checkpointTs', 'checkpoint ts'],
+    zh: ['检查点'],
+  },
   { id: 'checkpoint-lag', area: 'ticdc', names: ['checkpoint lag', 'resolved ts lag'], zh: ['同步延迟'] },
   { id: 'rpo', area: 'ticdc', names: ['RPO'] },
   { id: 'rto', area: 'ticdc', names: ['RTO'] },
   { id: 'syncpoint', area: 'ticdc', names: ['syncpoint', 'syncpoints'] },
   { id: 'redo-log', area: 'ticdc', names: ['redo log'] },
   { id: 'undo', area: 'ticdc', names: ['undo'], plain: true },
+  { id: 'flashback', area: 'ticdc', names: ['flashback'], zh: ['闪回'] },
+  { id: 'switchover', area: 'ticdc', names: ['switchover'], zh: ['计划内切换'] },
   { id: 'etcd', area: 'ticdc', names: ['etcd'] },
   { id: 'revision', area: 'ticdc', names: ['revision'] },
   {
@@ -127,6 +136,7 @@ export const TERMS = [
     names: ['linearizable', 'linearizability', 'linearizes'],
     zh: ['线性一致', '线性一致性'],
   },
+  { id: 'p99', area: 'run', names: ['p99'] },
   { id: 'fingerprint', area: 'run', names: ['fingerprint', 'fingerprints'], zh: ['指纹'] },
   { id: 'keyframe', area: 'run', names: ['keyframe', 'keyframes'], zh: ['关键帧'] },
 ] as const satisfies readonly TermNames[];
@@ -143,9 +153,10 @@ interface TermNames {
 export type TermId = (typeof TERMS)[number]['id'];
 export type Term = TermNames & { readonly id: TermId };
 
-const NAMES: ReadonlyMap<TermId, string> = new Map(TERMS.map(({ id, names }) => [id, names[0]]));
+const BY_ID: ReadonlyMap<TermId, Term> = new Map(TERMS.map((term) => [term.id, term]));
 
-/** Returns the name under which a term is listed in the glossary. */
-export function termName(id: TermId): string {
-  return NAMES.get(id) ?? id;
+/** Returns the name under which a term is listed in the glossary. Chinese keeps the English name of a term that has no other. */
+export function termName(id: TermId, language: string): string {
+  const term = BY_ID.get(id);
+  return (language === 'zh' ? term?.zh?.[0] : undefined) ?? term?.names[0] ?? id;
 }

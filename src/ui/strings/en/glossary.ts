@@ -170,6 +170,14 @@ const meanings: Readonly<Record<TermId, string>> = {
     'A hash of every event in a run. The same run has the same fingerprint in Node and in every browser.',
   keyframe:
     'A copy of the whole simulated state. To go back in time, Raftide restores the latest keyframe before that moment and replays from there, comparing every record.',
+  flashback:
+    'A recovery method that returns the downstream cluster to a syncpoint inside its stores. Every Region stops serving, and writes its old values as new versions. GC must not have passed that syncpoint.',
+  switchover:
+    'A planned move of the application to the downstream cluster. Writes stop until the changefeed has delivered them all, so nothing is lost.',
+  deadlock:
+    'Transactions that wait for each other’s locks in a cycle, so that none can go on. A detector finds the cycle, and fails the request that closes it.',
+  tide: 'Raftide’s picture of each Region’s resolved ts, drawn as a water level over the keys. Lower means older. A write is hollow until the level passes it.',
+  p99: 'The 99th percentile: the value that 99 of 100 measurements do not exceed. It shows the slow requests that a median hides.',
   'materialized-view':
     'The stored result of a query, which a streaming database updates incrementally with each change.',
   barrier:

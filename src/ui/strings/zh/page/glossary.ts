@@ -139,6 +139,12 @@ const meanings: Readonly<Record<TermId, string>> = {
   fingerprint: '一次运行中所有事件的哈希值。同一次运行在 Node 和各种浏览器中的指纹都相同。',
   keyframe:
     '模拟器全部状态的一份拷贝。回退到某一时刻时，Raftide 会恢复此前最近的关键帧并开始重放，同时逐条比对记录。',
+  flashback:
+    '一种容灾恢复方式：在 store 内部把下游集群回退到某个 syncpoint。每个 Region 先停止服务，再把旧值写成新版本。前提是 GC 尚未越过该 syncpoint。',
+  switchover: '按计划把应用迁到下游集群。写入先暂停，等 changefeed 同步完所有变更后再恢复，因此不丢数据。',
+  deadlock: '多个事务循环等待彼此的锁，谁都无法继续。死锁检测器发现循环后，会让形成循环的那个请求失败。',
+  tide: 'Raftide 把各 Region 的 resolved ts 画成 key 轴上的水位，越低表示越旧。水位越过之前，一次写入显示为空心。',
+  p99: '第 99 百分位数：100 次测量中有 99 次不超过该值。它能反映中位数掩盖的慢请求。',
   'materialized-view': '保存下来的查询结果，由流式数据库根据每条变更增量更新。',
   barrier:
     '在 changefeed 中，指行变更暂时不能越过的时间戳，例如待执行 DDL 的时间戳。在物化视图中，指随数据流动、标志一个 epoch 结束的消息；barrier 流经图中的所有视图后，即可提交这些视图的状态。',
