@@ -62,6 +62,17 @@ function fed(...columns: readonly (readonly TraceEvent[])[]): HeatMapRecorder {
 const ALL = 60_000_000;
 
 describe('Heat', () => {
+  it('shows no leader from the crash of the leader’s store until the next election', () => {
+    const crashed = (process: string) => ({ kind: 'process.crashed', process }) as TraceEvent;
+    const heat = fed(
+      [updated(1, '', ''), leads(1, 2, 6)],
+      [crashed('store-1')],
+      [crashed('store-2')],
+      [leads(1, 3, 7)],
+    );
+    expect([...heat.window(0, ALL, 100, 100).leaders]).toEqual([2, 2, 0, 3]);
+  });
+
   it('shows a split as a new band, and the writes of the whole Region evenly on its bands before', () => {
     const heat = fed(
       [updated(1, '', ''), leads(1, 2, 6), put(1), put(1), put(1), put(1)],

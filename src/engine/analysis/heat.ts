@@ -58,6 +58,10 @@ export class HeatMapRecorder {
       case 'raft.role-changed':
         this.onRole(event.region, event.role === 'leader', event.store, event.term);
         return;
+      case 'process.crashed':
+        for (const [region, known] of this.regions)
+          if (event.process === `store-${known.leader}`) this.regions.set(region, { ...known, leader: 0 });
+        return;
       case 'raw.proposed':
         if (event.cluster === 'upstream')
           this.writes.set(event.region, (this.writes.get(event.region) ?? 0) + 1);

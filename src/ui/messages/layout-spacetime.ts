@@ -189,10 +189,21 @@ function stretchesOf(
     );
     // A replica's role before its first change in the time range is unknown, so no bar is drawn for that period.
     const known = changes.length === 0 ? [{ at: diagram.from, ...present }] : changes;
+    const crashAfter = (from: SimTime) =>
+      notes.find(
+        ({ at, process: by, event }) => by === process && at >= from && event.kind === 'process.crashed',
+      )?.at ?? Infinity;
     return known.flatMap(({ at, role, term }, i) =>
       role === 'follower'
         ? []
-        : [{ process, from: at, to: known[i + 1]?.at ?? cursor, role: { name: role, term } }],
+        : [
+            {
+              process,
+              from: at,
+              to: Math.min(known[i + 1]?.at ?? cursor, changes.length === 0 ? cursor : crashAfter(at)),
+              role: { name: role, term },
+            },
+          ],
     );
   });
   const items = new Map(diagram.items.map((item) => [item.seq, item]));
