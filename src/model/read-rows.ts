@@ -26,6 +26,8 @@ export interface ReadClientRow extends ReadPolicy {
   readonly lastKey: string;
   /** The newest GC safe point that the read client knows; TS_ZERO before the first. */
   readonly gcSafePoint: Ts;
+  /** When the read client will refuse every read, because PD has not told it the GC safe point for too long; absent while PD can answer. */
+  readonly givesUpAt?: SimTime;
   /** When the read client can make its first read, if that is still in the future. */
   readonly startsAt: SimTime | null;
   /** Since when the read client has been waiting without any answer; null while it is not waiting. */

@@ -1,3 +1,4 @@
+import { blocksUntilUserActs } from '../../model/cause.ts';
 import type { StoreId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import type { ReadClientRow, ReadClientsState, SafeTsRow } from '../../model/read-rows.ts';
@@ -12,6 +13,7 @@ import type { World } from '../../sim/world.ts';
 import { accountKey } from '../../systems/client/workloads/bank.ts';
 import { causeOfObstacle } from '../causes/wait-obstacle.ts';
 import { CauseSearchContext } from '../causes/search-context.ts';
+import { pdRequestObstacle } from '../causes/pd.ts';
 import { safeTsObstacle } from '../causes/resolved-ts.ts';
 import type { Run } from '../run/run.ts';
 import { tsLagUs, pdTimeUs } from '../run/monitors.ts';
@@ -21,9 +23,19 @@ import { readerActor } from './readers.ts';
 /** The read clients and the replicas' safe timestamps, for a snapshot of the run. */
 export function readClientsStateOf(run: Run, at = new CauseSearchContext(run)): ReadClientsState {
   return {
-    readers: readWorkloadsOf(run.scenario).map((spec) => readClientRowOf(spec, run)),
+    readers: readWorkloadsOf(run.scenario).map((spec) => withGivingUp(readClientRowOf(spec, run), run, at)),
     replicas: safeTsRows(run, at),
     roundUs: run.scenario.config.reads.advanceTsIntervalUs,
+  };
+}
+
+function withGivingUp(row: ReadClientRow, { scenario, world }: Run, at: CauseSearchContext): ReadClientRow {
+  const { oracle, pdMember } = readerActor(world.process(row.process));
+  const obstacle = pdRequestObstacle(row.process, pdMember, at);
+  if (obstacle === null || !blocksUntilUserActs(causeOfObstacle(obstacle, world.now))) return row;
+  return {
+    ...row,
+    givesUpAt: Math.max(0, Math.floor(oracle.trustedUntil(scenario.config.reads.gcNoticeUs))),
   };
 }
 

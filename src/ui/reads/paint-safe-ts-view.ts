@@ -21,7 +21,13 @@ import { secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { paintLineToRootCause } from '../tide/paint-cause-line.ts';
 import { timestampAgeUs, CAUSE_LINES_MAX, paintResolvedTsColumn } from '../tide/paint-resolved-ts-view.ts';
-import { requestedStalenessUs, hasReadJustEnded, readClientsAt, readClientOfSafeTsView } from './readers.ts';
+import {
+  requestedStalenessUs,
+  hasReadJustEnded,
+  readClientsAt,
+  readClientOfSafeTsView,
+  staleReadsLeftUs,
+} from './readers.ts';
 import type { ShownReadClient } from './readers.ts';
 import { lineToCauseOfStuckSafeTs, oldestSafeTsInZone, safeTsColumns } from './safe-ts-columns.ts';
 import type { SafeTsColumn } from './safe-ts-columns.ts';
@@ -159,16 +165,17 @@ function paintStaleReads(
     return;
   const { column, safeY } = water;
   const lettering = { weight: 600, size: 13 };
-  const leftUs = askedUs - timestampAgeUs(replica.ts, context);
+  const ageUs = timestampAgeUs(replica.ts, context);
+  const leftUs = replica.cause === null ? null : staleReadsLeftUs(reader, ageUs, context.now);
   const wordsY = y - Math.max(12, 16 * unit);
-  if (leftUs <= 0) writeIn(context, column, words.above, wordsY, { ...lettering, colour: colours.accent });
-  else if (replica.cause !== null && !reader.bounded)
-    paintTimeLeft(context, column.x + 14, safeY, y, leftUs, column.w - 30);
-  else if (reads.at(-1)?.way === 'stale' && wordsY - safeY > 9)
+  if (askedUs <= ageUs)
+    writeIn(context, column, words.above, wordsY, { ...lettering, colour: colours.accent });
+  else if (leftUs !== null) paintTimeLeft(context, column.x + 14, safeY, y, leftUs, column.w - 30);
+  else if (reader.state === 'answered' && reads.at(-1)?.way === 'stale' && wordsY - safeY > 9)
     writeIn(context, column, words.under, wordsY, { ...lettering, colour: colours.deep });
 }
 
-/** Paints how long stale reads will keep working: the time until their read timestamp reaches a safe ts that is stuck. */
+/** Paints how long stale reads will keep working while a safe ts is stuck. */
 function paintTimeLeft(
   context: PaintContext,
   x: number,

@@ -28,6 +28,7 @@ import {
   readClientsAt,
   readClientOfSafeTsView,
   readLatencyUs,
+  staleReadsLeftUs,
 } from './readers.ts';
 import type { ShownReadClient } from './readers.ts';
 import { oldestSafeTsInZone } from './safe-ts-columns.ts';
@@ -313,9 +314,7 @@ function agePlot(
               dashes: [7, 5],
             } as const,
           ]),
-      ...(askedUs !== null && replica?.cause && ageUs < askedUs
-        ? endLayers(context, axis, ageUs, askedUs)
-        : []),
+      ...(replica?.cause ? endLayers(context, axis, ageUs, reader) : []),
       ...(Number.isNaN(ageUs)
         ? []
         : [{ is: 'dots', samples: samples.slice(-1), radius: 4, colour: colours.deep } as const]),
@@ -336,14 +335,16 @@ function agePlot(
   };
 }
 
-/** Projects when stale reads will stop working if the safe ts stays stuck: when its age reaches the reads' staleness. */
+/** Projects when stale reads will stop working if the safe ts stays stuck. */
 function endLayers(
   { colours, now, layout }: PaintContext,
   { window }: TimeAxis,
   ageUs: number,
-  askedUs: number,
+  reader: ShownReadClient,
 ): PlotLayer[] {
-  const end = { at: now + askedUs - ageUs, value: askedUs };
+  const leftUs = staleReadsLeftUs(reader, ageUs, now);
+  if (leftUs === null) return [];
+  const end = { at: now + leftUs, value: ageUs + leftUs };
   const lettering = { colour: colours.bad, weight: 600, size: 12.5, align: 'right' } as const;
   const words = say.reads.chart.endsAt(end.at);
   return [
@@ -360,7 +361,7 @@ function endLayers(
       : [
           {
             is: 'label',
-            sample: { at: window.to, value: askedUs },
+            sample: { at: window.to, value: end.value },
             offset: { x: -6, y: 14 },
             words,
             ...lettering,

@@ -100,6 +100,15 @@ export function requestedStalenessUs({ stalenessUs, bounded, typical }: ShownRea
   return bounded ? (typical?.ageUs ?? null) : stalenessUs;
 }
 
+/**
+ * Returns how long a client's stale reads will go on while a safe ts of the age `ageUs` is stuck: until they ask for a newer time, or the
+ * client gives up without PD. Null if they have stopped already.
+ */
+export function staleReadsLeftUs(reader: ShownReadClient, ageUs: number, now: SimTime): number | null {
+  const leftUs = Math.min(reader.stalenessUs - ageUs, (reader.givesUpAt ?? Infinity) - now);
+  return reader.state === 'answered' && !reader.bounded && leftUs > 0 ? leftUs : null;
+}
+
 export function readPolicyName(
   { replicaRead, stalenessUs, bounded }: ReadClientRow,
   isShort: boolean,

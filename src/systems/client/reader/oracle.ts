@@ -45,10 +45,14 @@ export class Oracle {
     return Math.max(0, this.pdMs(nowUs) - physicalMs(ts)) * US_PER_MS;
   }
 
+  /** Until when the GC safe point that it knows counts as current, unless PD answers another poll. */
+  trustedUntil(noticeUs: number): number {
+    return this.askedUs === null ? -Infinity : this.askedUs + noticeUs - noticeUs / NOTICE_MARGIN;
+  }
+
   /** Why what was read as of `ts` must not be believed (client-go: tikv/kv.go, CheckVisibility). */
   whyNotVisible(ts: Ts, noticeUs: number, nowUs: number): ClientFailure | null {
-    if (this.askedUs === null || nowUs - this.askedUs > noticeUs - noticeUs / NOTICE_MARGIN)
-      return ['failure.safe-point-unknown'];
+    if (nowUs > this.trustedUntil(noticeUs)) return ['failure.safe-point-unknown'];
     return ts < this.gcSafePoint ? ['failure.gc-too-early', this.gcSafePoint] : null;
   }
 
