@@ -13,7 +13,7 @@ import type {
   StoreId,
 } from './ids.ts';
 import type { Outcome } from './outcome.ts';
-import type { UndoMode } from './recovery.ts';
+import type { Recoverability, UndoMode } from './recovery.ts';
 import type { PeerRole } from './region.ts';
 import type { RehearsalProgress } from './rehearsal.ts';
 import type { RecoveryReport } from './report.ts';
@@ -86,6 +86,8 @@ export interface Frame {
   readonly alertGauges: readonly AlertGauge[];
   /** What a disaster has cost so far; null without one. */
   readonly recovery: RecoveryReport | null;
+  /** Which recovery methods would give up now; null in a run without syncpoints or a redo log. */
+  readonly recoverability: Recoverability | null;
   /** The progress of an undo recovery; null until one has found its syncpoint. */
   readonly undo: UndoRecoveryRow | null;
   /** The progress of the change to a real cluster that the scenario rehearses; null in any other scenario. */

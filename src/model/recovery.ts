@@ -1,9 +1,27 @@
 import type { ChangefeedId, ProcessId } from './ids.ts';
+import type { SimTime } from './time.ts';
 import type { Ts } from './ts.ts';
 
 /** The recovery methods that bring a downstream cluster to a state that upstream once had, after upstream is lost. */
 export const RECOVERY_METHODS = ['undo', 'redo', 'flashback'] as const;
 export type RecoveryMethod = (typeof RECOVERY_METHODS)[number];
+
+/** Why a recovery method would give up if it were started now. */
+export interface RecoveryObstacle {
+  /**
+   * `none-yet`: no syncpoint or redo log has been written. `collected`: GC has passed the newest syncpoint. `schema-changed`: a schema
+   * change bars the way back to it. `deleted`: the redo log went with its changefeed.
+   */
+  readonly why: 'none-yet' | 'collected' | 'schema-changed' | 'deleted';
+  readonly since: SimTime;
+}
+
+export interface Recoverability {
+  /** For each recovery method, why it would give up; null if it has a point to recover to. */
+  readonly obstacles: Readonly<Record<RecoveryMethod, RecoveryObstacle | null>>;
+  /** When a method last got its first recovery point; 0 if none has. */
+  readonly readyAt: SimTime;
+}
 
 /** The recovery methods that end with a claim that the downstream cluster equals upstream at some timestamp. */
 export type PointInTimeMethod = RecoveryMethod | 'switchover';

@@ -137,11 +137,19 @@ export interface RecoveryReport {
   readonly rtoMs: number | null;
   /** The phases of the recovery, which add up to `rtoMs`. In `wait` no tool is running, and in `prepare` a tool finds out what it can do. */
   readonly phases: readonly { readonly name: string; readonly ms: number }[];
-  /** Acknowledged transactions that the downstream cluster lacks entirely (lost) or in part (torn). */
+  /** Acknowledged transactions that the downstream cluster lacks entirely (lost) or in part (torn); while a tool works, that it will lack. */
   readonly lostTxns: number;
   readonly tornTxns: number;
   /** True if no check found the downstream cluster to differ from upstream as of `claimedTs`; null until a recovery has ended. */
   readonly equal: boolean | null;
+}
+
+/** True if a recovery from a disaster has begun and no tool has given up on it or died. */
+export function hasRecoveryUnderWayOrDone({ way, equal, rtoMs, phases }: RecoveryReport): boolean {
+  return (
+    way !== null &&
+    (way === 'switchover' || equal !== null || rtoMs !== null || phases.at(-1)?.name !== 'wait')
+  );
 }
 
 export interface ReplicationReport {

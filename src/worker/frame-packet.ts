@@ -66,6 +66,7 @@ export const TABLE_NAMES = Object.keys(TABLE_ROW_KEYS) as readonly TableName[];
 
 /** The small fields of a frame, which are sent whole when anything in them has changed. */
 export const FIELDS_SENT_WHOLE = [
+  'recoverability',
   'outcome',
   'pdCause',
   'etcd',

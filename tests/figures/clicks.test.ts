@@ -260,7 +260,7 @@ test('a former leader’s copies are not counted beside the new one’s', () => 
 });
 
 test('the traffic without a click is not told as the traffic before it', () => {
-  expect(say.designs.effects.trafficChanged(3_700, 3_100)).toMatch(
+  expect(say.designs.effects.trafficChanged(1, 3_700, 3_100)).toMatch(
     /was 3\.1.kB a write, and would have been 3\.7/,
   );
 });

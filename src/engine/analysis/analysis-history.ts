@@ -36,9 +36,19 @@ const COPIES_MAX = 400;
  */
 const TURNING_POINTS: ReadonlySet<TraceEvent['kind']> = new Set([
   'run.drained',
+  'recovery.began',
+  'recovery.refused',
+  'recovery.failed',
   'recovery.ended',
   'recovery.served',
 ]);
+
+function isTurningPoint(event: TraceEvent): boolean {
+  return (
+    TURNING_POINTS.has(event.kind) ||
+    (event.kind === 'command.applied' && (event.action === 'disaster' || event.action === 'recover'))
+  );
+}
 
 /**
  * Checks and measures each record of a run once, however often the run seeks back. A replay is verified to equal the first pass, so it
@@ -76,9 +86,11 @@ export class AnalysisHistory implements RunChecker {
 
   observe(record: TraceRecord, complete: ChangefeedId | null): readonly TraceEvent[] {
     if (record.n === this.now.length) {
+      const { recoverability } = this.now.losses;
       const violations = this.now.observe(record, complete);
+      const isNews = isTurningPoint(record.event) || recoverability !== this.now.losses.recoverability;
       if (violations.length > 0) this.findings.noteViolations(record.n, violations);
-      if (violations.length > 0 || TURNING_POINTS.has(record.event.kind)) this.noteStanding(record.at);
+      if (violations.length > 0 || isNews) this.noteStanding(record.at);
     }
     return this.findings.newsOf(record.n);
   }

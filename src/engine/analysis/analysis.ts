@@ -35,6 +35,7 @@ import { MetricsCollector } from '../metrics/collector.ts';
 import {
   AckedWrites,
   changefeedIntoDatabase,
+  changefeedWithRedo,
   changefeedWithSyncpoints,
   DisasterLosses,
 } from '../recovery/index.ts';
@@ -143,6 +144,7 @@ export class RunAnalysis {
       this.losses = new DisasterLosses(
         new AckedWrites(basis, changefeedIntoDatabase(scenario)?.id),
         changefeedWithSyncpoints(scenario)?.id ?? null,
+        changefeedWithRedo(scenario)?.id,
       );
       this.writes = new WriteTracker();
       return;
@@ -204,6 +206,7 @@ export class RunAnalysis {
       alerts: alerts.firing,
       alertGauges: alerts.gauges,
       recovery: losses.report(now, judges.holds('point-in-time')),
+      recoverability: losses.recoverability,
       gaveUp: losses.gaveUp,
       isRecoveringUnsafely: choices.isRecovering,
       counts: counter?.counts ?? null,

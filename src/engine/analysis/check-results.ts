@@ -1,6 +1,7 @@
 import type { TargetBacklog, KeyComparison, TargetComparison, Violation } from '../../checks/index.ts';
 import type { ImportedRegionCounts } from '../../model/imported-counts.ts';
 import type { AlertGauge, AlertRow, CheckRow, TablesRow } from '../../model/frame.ts';
+import type { Recoverability } from '../../model/recovery.ts';
 import type { RecoveryReport } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
@@ -23,6 +24,7 @@ export interface CheckResults {
   readonly alertGauges: readonly AlertGauge[];
   /** What a disaster or switchover has cost so far; null if there was none. */
   readonly recovery: RecoveryReport | null;
+  readonly recoverability: Recoverability | null;
   /** Why the most recent recovery tool gave up; null if none did. */
   readonly gaveUp: RecoveryToolError | null;
   readonly isRecoveringUnsafely: boolean;
@@ -40,6 +42,7 @@ const NOTHING: Omit<CheckResults, 'checks'> = {
   alerts: [],
   alertGauges: [],
   recovery: null,
+  recoverability: null,
   counts: null,
 };
 

@@ -48,8 +48,10 @@ export class DisasterDrill {
   private constructor(
     private readonly calm: Judged,
     untilUs: SimTime,
+    /** When the scenario's own disaster or switchover comes; 0 without one. */
+    private readonly ownAt: SimTime,
   ) {
-    this.untilUs = Math.min(untilUs, SPAN_US);
+    this.untilUs = Math.min(Math.max(untilUs, ownAt), SPAN_US);
     this.watermarks = new LossEstimator(calm.run.scenario);
     calm.run.listener = ({ event }) => this.watermarks.observe(event);
     this.last = copyOf(calm);
@@ -69,21 +71,35 @@ export class DisasterDrill {
       stopOnViolation: false,
       beats: [],
     };
+    const ownAt =
+      scenario.commands.find((each) => each.do === 'disaster' || each.do === 'switchover')?.at ?? 0;
     const started = startRun(calm, false);
     return started.ok
-      ? ok(new DisasterDrill(judged(started.value, new RunAnalysis(calm, false, checks)), scenario.untilUs))
+      ? ok(
+          new DisasterDrill(
+            judged(started.value, new RunAnalysis(calm, false, checks)),
+            scenario.untilUs,
+            ownAt,
+          ),
+        )
       : started;
   }
 
   /**
    * Plays the run until it is finished (drained) or reaches the disaster drill's time limit. Returns what a disaster would lose at each
-   * sampled time.
+   * sampled time, and at the time of the scenario's own.
    */
   *survey(): YieldingWork<readonly DisasterForecast[]> {
     const { run, analysis } = this.calm;
-    while (run.world.now < this.untilUs && !run.watch.rest.drained) {
-      run.advance(Math.min(this.untilUs, run.world.now + SAMPLE_INTERVAL_US), Infinity);
-      this.prospects.push(this.watermarks.at(run.world.now, analysis.losses.acked));
+    while (
+      run.world.now < this.untilUs &&
+      (!run.watch.rest.drained || run.world.now < this.ownAt) &&
+      run.state === 'running'
+    ) {
+      const { now } = run.world;
+      const next = now - (now % SAMPLE_INTERVAL_US) + SAMPLE_INTERVAL_US;
+      run.advance(Math.min(this.untilUs, next, now < this.ownAt ? this.ownAt : Infinity), Infinity);
+      this.prospects.push(this.watermarks.at(run.world.now, analysis.losses));
       if (run.world.now >= (this.copies.length * this.untilUs) / COPIES) this.copies.push(copyOf(this.calm));
       yield;
     }

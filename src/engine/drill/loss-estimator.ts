@@ -6,7 +6,7 @@ import type { TraceEvent } from '../../model/trace.ts';
 import { maxTs, minTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import type { AckedWrites } from '../recovery/index.ts';
+import type { DisasterLosses } from '../recovery/index.ts';
 import { changefeedWithSyncpoints, changefeedWithRedo, dataLossOf } from '../recovery/index.ts';
 
 /** Tracks one changefeed's watermarks, to estimate what each recovery method would lose in a disaster. */
@@ -14,9 +14,6 @@ export class LossEstimator {
   private readonly spans = new Map<string, Ts>();
   private readonly marks = { flushed: TS_ZERO, durable: TS_ZERO, checkpoint: TS_ZERO, syncpoint: TS_ZERO };
   private secondaryTs = TS_ZERO;
-  private collected = TS_ZERO;
-  /** The commit timestamps of the schema changes that were applied downstream. */
-  private readonly jobs = new Set<Ts>();
   private readonly pointsOf: ChangefeedId | undefined;
   private readonly logOf: ChangefeedId | undefined;
   /** The tracked changefeed: the one with a redo log or syncpoints, or else the first that writes to the downstream cluster. */
@@ -58,22 +55,18 @@ export class LossEstimator {
       case 'syncpoint.written':
         if (event.changefeed === this.pointsOf)
           [marks.syncpoint, this.secondaryTs] = [event.primaryTs, event.secondaryTs];
-        return;
-      case 'ddl.applied':
-        if (event.changefeed === this.pointsOf) this.jobs.add(event.ts);
-        return;
-      case 'pd.gc-safe-point':
-        if (event.cluster === 'recovery') this.collected = event.ts;
     }
   }
 
-  at(at: SimTime, acked: AckedWrites): DisasterForecast {
+  at(at: SimTime, { acked, recoverability }: DisasterLosses): DisasterForecast {
     const { marks, secondaryTs, spans } = this;
     const asOf = (ts: Ts | null): DataLoss | null =>
       ts === TS_ZERO ? null : dataLossOf(acked.missing(ts), at, ts);
-    const back = secondaryTs < this.collected ? null : asOf(marks.syncpoint);
-    const undo = [...this.jobs].some((ts) => ts >= marks.syncpoint) ? null : back;
-    const flashback = this.jobs.has(marks.syncpoint) ? null : back;
+    const back = asOf(marks.syncpoint);
+    const [undo, flashback] = [
+      recoverability?.obstacles.undo === null ? back : null,
+      recoverability?.obstacles.flashback === null ? back : null,
+    ];
     const pulled = spans.size === 0 ? TS_ZERO : [...spans.values()].reduce(minTs);
     return {
       at,

@@ -12,6 +12,7 @@ import { streamingClusterSummaries } from '../streaming/index.ts';
 import { maxIgnoringNulls, worstLagSamples } from './age-log.ts';
 import type { RunMeter } from './meter.ts';
 import { viewsAffectedByFaults } from '../../model/streaming/hit-views.ts';
+import { hasRecoveryUnderWayOrDone } from '../../model/report.ts';
 
 /** Restarts of views within this time count as one failure, since views that checkpoint separately also restart separately. */
 const ONE_FAILURE_US = US_PER_S;
@@ -76,7 +77,7 @@ function observedIn(
     atRisk: isPrepared ? analysis.losses.atRisk(from, to) : lag,
     // With a redo log or syncpoints, report no data loss until a recovery begins. Before that, the count is what the downstream cluster
     // lacks, not what the recovery will lose.
-    loss: isPrepared && recovery?.way === null ? null : recovery,
+    loss: isPrepared && recovery !== null && !hasRecoveryUnderWayOrDone(recovery) ? null : recovery,
   };
 }
 

@@ -105,6 +105,7 @@ export function frameOf(run: Run): Frame {
     alerts: standing.alerts,
     alertGauges: standing.alertGauges,
     recovery: standing.recovery,
+    recoverability: standing.recoverability,
     undo: undoProgressOf(world),
     rehearsal: rehearsalProgressOf(watch.rehearsal),
     census: standing.counts,

@@ -3,6 +3,7 @@ import type { SharedCheckState } from '../../checks/index.ts';
 import type { DataLoss, MissingTxn } from '../../model/drill.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { FLASHBACK_SYNCPOINTS_MAX } from '../../model/recovery.ts';
+import type { Recoverability } from '../../model/recovery.ts';
 import type { RecoveryReport } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
@@ -15,6 +16,7 @@ import type { RecoveryToolError } from '../../model/words/tools.ts';
 import type { AckedWrites } from './acked-writes.ts';
 import type { LagStats } from '../../model/figure-table.ts';
 import { CheckpointAgeLog, lagStatsOf } from '../figures/age-log.ts';
+import { NO_RECOVERY_POINTS, recoveryPointsAfter } from './recovery-points.ts';
 
 interface Phase {
   readonly name: string;
@@ -37,6 +39,7 @@ export class DisasterLosses {
    * since the start is at risk.
    */
   private reachable = new CheckpointAgeLog();
+  private recoverable = NO_RECOVERY_POINTS;
   private way: RecoveryReport['way'] = null;
   private claimedTs: Ts | null = null;
   /** The phases of the recovery so far. The first begins with the disaster. */
@@ -45,14 +48,24 @@ export class DisasterLosses {
   private servedAt: SimTime | null = null;
   /** Why the most recent recovery tool gave up; null if none did, or the downstream has been recovered. */
   gaveUp: RecoveryToolError | null = null;
+  private readonly coming = new Memo<DataLoss>();
   private readonly summed = new Memo<Lacking & { readonly keys: readonly string[] }>();
 
-  /** `rewindable` is the changefeed with syncpoints, if there is one. */
+  /** `rewindable` is the changefeed with syncpoints, and `logged` the one with a redo log, if there is one. */
   constructor(
     readonly acked: AckedWrites,
     private readonly rewindable: ChangefeedId | null,
+    private readonly logged: ChangefeedId | null = null,
   ) {
     this.noteReachable(0);
+  }
+
+  private get isPrepared(): boolean {
+    return (this.rewindable ?? this.logged) !== null;
+  }
+
+  get recoverability(): Recoverability | null {
+    return this.isPrepared ? this.recoverable.state : null;
   }
 
   observe(at: SimTime, event: TraceEvent): void {
@@ -62,6 +75,11 @@ export class DisasterLosses {
       this.acked.observe(event, this.rewindable === null ? TS_MAX : (this.points[0] ?? TS_ZERO));
     if (kind === 'syncpoint.written' && event.changefeed === this.rewindable)
       this.points = [...this.points, event.primaryTs].slice(-FLASHBACK_SYNCPOINTS_MAX);
+    if (this.isPrepared)
+      this.recoverable = recoveryPointsAfter(this.recoverable, at, event, {
+        syncpoints: this.rewindable,
+        redo: this.logged,
+      });
     if (kind === 'redo.durable') this.durable = event.resolved;
     if (kind === 'syncpoint.written' || kind === 'redo.durable') this.noteReachable(at);
     if (kind === 'command.applied' && (event.action === 'disaster' || event.action === 'switchover')) {
@@ -90,7 +108,10 @@ export class DisasterLosses {
     const age = lagStatsOf([reachable], from, Math.min(to, disasterAt));
     if (to < disasterAt) return age;
     // Use the newest recovery point as of `to`, since one that was in flight may be written after the disaster.
-    const us = reachable.startedAt <= to ? reachable.ageAt(to) : null;
+    const isBarred = Object.values(this.recoverable.state.obstacles).every(
+      (each) => each !== null && each.since <= to,
+    );
+    const us = reachable.startedAt <= to && !isBarred ? reachable.ageAt(to) : null;
     return { ...age, presentUs: us === null ? null : Math.max(0, us - (to - disasterAt)) };
   }
 
@@ -106,11 +127,10 @@ export class DisasterLosses {
     if (disasterAt === undefined) return null;
     const over = servedAt ?? now;
     // A switchover loses nothing: it waits for the changes in flight, and no write lies between its last write and its timestamp.
-    const { rpoMs, lostTxns, tornTxns } = lossAt(
-      way === 'switchover' && !ended ? sumOf([]) : this.lacking(),
-      disasterAt,
-      way === 'switchover' ? null : claimedTs,
-    );
+    const { rpoMs, lostTxns, tornTxns } =
+      way === 'switchover'
+        ? lossAt(ended ? this.lacking() : sumOf([]), disasterAt, null)
+        : this.lossSince(disasterAt);
     return {
       ...{ way, disasterAtMs: disasterAt / US_PER_MS, claimedTs, rpoMs },
       rtoMs: servedAt === null ? null : (servedAt - disasterAt) / US_PER_MS,
@@ -143,7 +163,8 @@ export class DisasterLosses {
   }
 
   clone(basis: SharedCheckState): DisasterLosses {
-    const copy = new DisasterLosses(this.acked.clone(basis), this.rewindable);
+    const copy = new DisasterLosses(this.acked.clone(basis), this.rewindable, this.logged);
+    copy.recoverable = this.recoverable;
     copy.points = this.points;
     copy.durable = this.durable;
     copy.reachable = this.reachable.upTo(Infinity);
@@ -154,6 +175,19 @@ export class DisasterLosses {
     copy.servedAt = this.servedAt;
     copy.gaveUp = this.gaveUp;
     return copy;
+  }
+
+  /**
+   * The loss of one state, so that its time and its counts agree: while a tool works, of the state that it will reach; otherwise of the
+   * present one.
+   */
+  private lossSince(disasterAt: SimTime): DataLoss {
+    const { acked, claimedTs, ended } = this;
+    if (claimedTs === null || ended) return lossAt(this.lacking(), disasterAt, claimedTs);
+    if (this.phases.at(-1)?.name === 'wait') return lossAt(this.lacking(), disasterAt, null);
+    return this.coming.get([claimedTs, ...acked.inputs], () =>
+      dataLossOf(acked.missing(claimedTs), disasterAt, claimedTs),
+    );
   }
 
   /**

@@ -1,7 +1,9 @@
+import { ok } from '../../base/result.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
 import { aStoreDiesStory } from '../../scenario/library/a-store-dies.ts';
 import { refTo } from '../base/refs.ts';
 import { clientActionButtonVerb } from '../narration/client-verb.ts';
+import { RECOVERY_DELAY_US } from '../narration/design-verbs/recovery.ts';
 import { actionButtonVerbsForDesign } from '../narration/design-verbs/table.ts';
 import type { CommandEpisode } from '../narration/episode.ts';
 import type { ActionHighlights } from '../narration/highlights.ts';
@@ -39,7 +41,11 @@ export function actionButtonVerbsByPlace(
 ): { readonly shown: readonly ActionButtonVerb[]; readonly more: readonly ActionButtonVerb[] } {
   const { scenario, frame, selection, lastRegion, changefeed } = state;
   if (scenario === null || frame === null) return { shown: [], more: [] };
-  const region = actionTargetRegion(frame, selection, lastRegion);
+  const chosen = actionTargetRegion(frame, selection, lastRegion);
+  // A click waits for a merge that is under way, and then finds the chosen Region gone. So the buttons name the Region that absorbs it.
+  const last = willWait ? state.episode?.commands.at(-1) : undefined;
+  const heir = last?.do === 'mergeRegion' && last.region === chosen?.id ? last.target : undefined;
+  const region = frame.regions.find(({ id }) => id === heir) ?? chosen;
   const usual = defaultActionButtonVerbs(frame, region, selection, transfer, willWait);
   const shown = actionButtonVerbsForDesign(designOfShownScenario(state), {
     scenario,
@@ -88,21 +94,45 @@ export function storyNeedsTestWrite({ scenario }: UiState): boolean {
 
 /**
  * Runs the action of an action button (verb), or shows why it cannot run. If the action was only possible earlier, the run is rewound
- * first.
+ * first. If it is too early, the run goes on first.
  */
 export async function runActionButtonVerb(controller: Controller, id: ActionButtonVerbId): Promise<void> {
   const verb = verbIn(controller.store.getState(), id);
   const wayBack = verb?.action === null ? verb.wayBack : undefined;
-  if (wayBack === undefined) {
+  if (wayBack === undefined && strideOf(verb) === undefined) {
     await takeHere(controller, id);
     return;
   }
-  const { signal } = controller.run.store;
+  const { store } = controller.run;
   controller.pause();
-  await controller.seek(wayBack.to);
-  if (signal.aborted) return;
+  if (wayBack !== undefined) await controller.seek(wayBack.to);
+  // The run cannot reach its first recovery point while the disaster that came too early lies ahead.
+  if (wayBack !== undefined && !store.signal.aborted && strideOf(verbIn(store.getState(), id)) !== undefined)
+    await controller.rewrite('edit', ({ commands }) =>
+      ok(
+        commands.slice(
+          0,
+          commands.findIndex((each) => each.do === 'disaster'),
+        ),
+      ),
+    );
+  const from = store.getState().cursor;
+  while (!store.signal.aborted) {
+    const strideUs = strideOf(verbIn(store.getState(), id));
+    if (strideUs === undefined) break;
+    await controller.seekBy(strideUs);
+  }
+  if (store.signal.aborted) return;
+  const { cursor } = store.getState();
   await takeHere(controller, id);
-  controller.toast('info', say.story.verbs.wentBack[wayBack.why](wayBack.to));
+  controller.toast(
+    'info',
+    say.story.verbs.wentBack[cursor > from ? 'early' : (wayBack?.why ?? 'early')](cursor),
+  );
+}
+
+function strideOf(verb: ActionButtonVerb | undefined): number | undefined {
+  return verb?.action === null ? undefined : verb?.strideUs;
 }
 
 /**
@@ -131,6 +161,10 @@ async function takeHere(controller: Controller, id: ActionButtonVerbId): Promise
     controller.toast('info', say.story.verbs.cannot(actionButtonLabel(verb), verb.why));
     return;
   }
+  const { commands, cursor } = store.getState();
+  const latest = commands.findLast(({ at }) => at <= cursor + RECOVERY_DELAY_US);
+  if (action.do === 'recover' && latest?.do === 'disaster' && latest.at === cursor)
+    await controller.seekBy(RECOVERY_DELAY_US);
   // Record the click now, so that the story's sentence mentions it at once, however busy the worker is.
   store.setState({ clicked: action });
   if (id === 'transfer' && action.do === 'txnBegin')

@@ -2,7 +2,7 @@ import type { Frame, PeerRow, RegionRow } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { Delivery } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
-import type { RecoveryReport } from '../../model/report.ts';
+import { hasRecoveryUnderWayOrDone, type RecoveryReport } from '../../model/report.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 
 /** Caches what `make` derives from a table, by the table's identity: a table that has not changed between two frames is the same array. */
@@ -87,8 +87,8 @@ export function awaitsFirstCheckpoint(delivery: Delivery | undefined): boolean {
  * Returns the word for data that the downstream cluster lacks after a disaster: 'missing' until a recovery has begun, then 'lost'. The
  * recovery method may lose more, or less, than was missing.
  */
-export function missingOrLostLabel({ way }: RecoveryReport): 'missing' | 'lost' {
-  return way === null ? 'missing' : 'lost';
+export function missingOrLostLabel(recovery: RecoveryReport): 'missing' | 'lost' {
+  return hasRecoveryUnderWayOrDone(recovery) ? 'lost' : 'missing';
 }
 
 /** The chosen changefeed if it still exists, else the first. */

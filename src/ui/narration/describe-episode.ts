@@ -11,7 +11,7 @@ import { voterCountOf } from '../base/lookup.ts';
 import { withZoneNames, zoneName } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
 import { effectCauseTexts } from './effect-causes.ts';
-import { viewsWaitingOnSlowViewText, viewRestartsText } from './design-effects.ts';
+import { effectOnDesignMetricText, viewsWaitingOnSlowViewText, viewRestartsText } from './design-effects.ts';
 import { computeNodeNumberOf } from './design-verbs/views.ts';
 import type { MeasuredExperiment } from './effect.ts';
 import {
@@ -319,7 +319,7 @@ function sentenceOf(
     if (waiting !== null)
       return then(at, joined(waiting, describeRunWithoutCommands(closed, frame, episode.isMine)), PRESENT);
     const words = closingSentence(episode, told, opening, closed, frame);
-    return { at, words, tells: problemTopicsOfEffects(closed), isOfLastClick: !hasCost(closed) };
+    return { at, words, tells: problemTopicsOfEffects(closed), isOfLastClick: hasNoFigure(closed, evidence) };
   }
   if (lasting !== null) return then(evidence.at, lasting, PRESENT);
   const draft = meanwhile(last, recovery !== null);
@@ -383,6 +383,11 @@ function hasCost({ effects, pair, isCutShort }: MeasuredExperiment): boolean {
   return effects.length + pair.retries.length > 0 || isCutShort;
 }
 
+/** True if the sentence about these commands gives no figure that was measured over all of them: no cost, and none of a design. */
+function hasNoFigure(closed: MeasuredExperiment, { design, frame }: CommandNarrationData): boolean {
+  return !hasCost(closed) && effectOnDesignMetricText(design, closed.effects, closed.pair, frame) === null;
+}
+
 function isCostly(closed: MeasuredExperiment | null, frame: Frame): boolean {
   return (closed?.effects ?? []).some(
     (each) =>
@@ -394,16 +399,15 @@ function isCostly(closed: MeasuredExperiment | null, frame: Frame): boolean {
 }
 
 /**
- * Describes the disaster or its recovery. The commands are consulted too, because the frame has a disaster's values and the recovery method
- * only from its next sample on.
+ * Describes the disaster or its recovery. The last command is consulted too, because the frame has the recovery method only once the tool
+ * has found its point to recover to.
  */
 function recoveryOf(told: readonly ToldCommand[], frame: Frame): string | null {
-  const hasStruck = told.some(({ command, refusal }) => command.do === 'disaster' && refusal === null);
   const words = say.story.recovery;
   const { command, refusal, reply, evidence } = must(told.at(-1), 'a command of an episode');
   const hasBegun = command.do === 'recover' && refusal === null && !hasHappened(reply, evidence);
   if (hasBegun && frame.recovery?.way === null) return words.recovering(words.ways[command.way]);
-  return disasterRecoveryText(frame) ?? (hasStruck ? words.struck : null);
+  return disasterRecoveryText(frame);
 }
 
 function isOfDisaster({ isMine, commands }: CommandEpisode): boolean {

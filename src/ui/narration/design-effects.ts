@@ -5,7 +5,7 @@ import type { Effect } from '../../model/outcome.ts';
 import { SIGNIFICANT_TRAFFIC_CHANGE } from '../../model/outcome.ts';
 import type { StreamRow } from '../../model/streaming/rows.ts';
 import type { PublishedDesignId } from '../../scenario/library/designs.ts';
-import { bytes } from '../strings/format.ts';
+import { bytes, secondsWithTenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
 /**
@@ -16,7 +16,7 @@ const STEADY_SHARE = 0.05;
 
 /**
  * Describes what a click did to the main metric of the design on show, such as cross-zone traffic for follower replication; null if there
- * is nothing to say about that metric.
+ * is nothing to say about that metric. It says up to when it measured, because the table beside it goes on measuring.
  */
 export function effectOnDesignMetricText(
   design: PublishedDesignId | null,
@@ -30,7 +30,12 @@ export function effectOnDesignMetricText(
   if (design !== 'ticdc' || effects.some(({ figure }) => figure === 'lag' || figure === 'withoutService'))
     return null;
   const [lag] = pair.with.lags;
-  return lag === undefined ? null : say.designs.effects.lagStayed(lag.worstUs);
+  if (lag === undefined) return null;
+  const withoutUs = pair.without.lags.find(({ id }) => id === lag.id)?.worstUs ?? lag.worstUs;
+  const words = say.designs.effects;
+  return lag.worstUs > withoutUs && secondsWithTenths(lag.worstUs) !== secondsWithTenths(withoutUs)
+    ? words.lagNear(pair.with.at, lag.worstUs, withoutUs)
+    : words.lagStayed(pair.with.at, lag.worstUs);
 }
 
 /** Names a streaming cluster by its checkpoint scope if no other cluster has that scope, else by its id. */
@@ -69,13 +74,13 @@ function restartedIn({ restarts }: ExperimentFigures, stream: string): number {
 function trafficWords(effects: readonly Effect[], { with: own, without }: RunPairComparison): string | null {
   const words = say.designs.effects;
   const effect = effects.find(({ figure }) => figure === 'crossZoneBytes');
-  if (effect !== undefined) return words.trafficChanged(effect.a, effect.b);
+  if (effect !== undefined) return words.trafficChanged(own.at, effect.a, effect.b);
   const [before, after] = [without.crossZoneBytes, own.crossZoneBytes];
   if (before === null || after === null) return null;
   const isWithin = (share: number) => Math.abs(after - before) <= share * Math.min(before, after);
-  if (isWithin(STEADY_SHARE) || bytes(before) === bytes(after)) return words.trafficStayed(after);
-  if (isWithin(SIGNIFICANT_TRAFFIC_CHANGE)) return words.trafficNear(before, after);
-  return after < before && own.impairment > without.impairment ? words.trafficImpaired(after) : null;
+  if (isWithin(STEADY_SHARE) || bytes(before) === bytes(after)) return words.trafficStayed(own.at, after);
+  if (isWithin(SIGNIFICANT_TRAFFIC_CHANGE)) return words.trafficNear(own.at, before, after);
+  return after < before && own.impairment > without.impairment ? words.trafficImpaired(own.at, after) : null;
 }
 
 /** Describes how many other views wait for a slowed view, in each cluster; null until the slowed view is late itself. */

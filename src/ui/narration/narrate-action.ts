@@ -18,6 +18,7 @@ import {
   protocolStepIfFound,
 } from './command-data.ts';
 import type { CommandNarrationData, ProtocolStep } from './command-data.ts';
+import { shortenedAnswer } from './shortened-answer.ts';
 import { describeFaultStart, describeFaultHeal } from './describe-fault.ts';
 import { describeMessageFault, messageFaultProtocolSteps } from './message-steps.ts';
 import { withServerLinks, processLink, zoneLink } from './names.ts';
@@ -74,7 +75,7 @@ const TYPED: Narration<Action> = {
   steps: (action, evidence) => [expectedProtocolStep(say.story.steps.answered, answerTo(action, evidence))],
   reply(action, evidence) {
     const answered = answerTo(action, evidence);
-    return answered && { at: answered.at, words: say.story.answer(tell(answered.answer)) };
+    return answered && { at: answered.at, words: say.story.answer(tell(shortenedAnswer(answered.answer))) };
   },
 };
 

@@ -43,8 +43,9 @@ export function describeReadClientProblem({ result, reads }: Outcome): string | 
 /** Appends the read clients' trouble to a text, unless the text has it already. */
 export function appendReadProblems(words: string, outcome: Outcome): string {
   const reads = describeReadClientProblem(outcome);
-  const isTold = outcome.reads?.waits.some(({ reader }) => words.includes(tell(['waiter.reader', reader])));
-  if (reads === null || words.endsWith(reads) || isTold === true) return words;
+  const waits = outcome.reads?.waits ?? [];
+  const isTold = waits.length > 0 && waits.every(({ reader }) => words.includes(`“${reader}”`));
+  if (reads === null || words.endsWith(reads) || isTold) return words;
   return words === '' ? reads : `${words}${say.story.space}${reads}`;
 }
 

@@ -1,9 +1,12 @@
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { blocksUntilUserActs, innermostChainLink, describeWait, currentWaitsOf } from '../../model/cause.ts';
 import type { Cause, WaiterWithCause } from '../../model/cause.ts';
 import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
+import type { RegionId } from '../../model/ids.ts';
 import type { Delivery } from '../../model/outcome.ts';
-import type { WaitStatement } from '../../model/words/causes.ts';
+import { hasRecoveryUnderWayOrDone } from '../../model/report.ts';
+import type { WaiterStatement, WaitStatement } from '../../model/words/causes.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { regionsById, upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
@@ -66,20 +69,59 @@ export function isDeliveryCatchingUp({ state, wrong, cause }: Delivery): boolean
   return state === 'behind' && wrong === 0 && cause !== null && isPassing(cause, undefined);
 }
 
-/** Describes the most serious wait. Refused writes come first, then a wait caused by the action `told`, whose root cause is not repeated. */
+/** Describes the most serious wait, and names all Regions whose writes wait. Refused writes come first, then a wait caused by the action `told`, whose root cause is not repeated. */
 function gravest(waits: readonly WaiterWithCause[], frame: Frame, told: Action | undefined): string | null {
   // Report refused writes first: they are worse than any wait.
   const refusal = waits.find(({ refused }) => refused);
-  if (refusal !== undefined) return markUpEntityNames(describeCause(describeWait(refusal), frame));
-  const own = told && waits.find(({ cause }) => isRootOf(told, cause));
+  const own = refusal === undefined ? told && waits.find(({ cause }) => isRootOf(told, cause)) : undefined;
   // Prefer other waits to that of a client which something else has stopped. That wait would read as the action's effect, and hide the real
   // effect.
-  const wait = own ?? (told && waits.find((each) => !isClientStopped(each))) ?? waits[0];
-  if (wait === undefined) return null;
+  const first = refusal ?? own ?? (told && waits.find((each) => !isClientStopped(each))) ?? waits[0];
+  if (first === undefined) return null;
+  const all = currentWaitsOf(frame.outcome).filter(({ what }) => what[0] === first.what[0]);
+  const alike = all.filter(
+    ({ cause, refused }) => cause.end === first.cause.end && refused === first.refused,
+  );
+  const same = alike.filter(({ cause }) => isDeepEqual(cause.says, first.cause.says));
+  // Waits for the same end are told as one, although each Region or reader has a root of its own. A root that needs repair is still named.
+  const { end } = first.cause;
+  const isJoined =
+    end !== 'step' && (own ?? refusal) === undefined && isJoinable(first) && alike.length > same.length;
+  const group = isJoined ? alike : same;
+  const wait = { ...first, what: waiterOfAll(first, group) };
+  const words = isJoined
+    ? markUpEntityNames(describeCause(['wait.for', wait.what, [`end.${end}`]], frame))
+    : describeOneWait(wait, frame, own !== undefined);
+  const others = all.filter((each) => !group.includes(each) && !isPassing(each.cause, told));
+  const rest = regionsOf(others).filter((id) => !regionsOf(group).includes(id));
+  return rest.length === 0 ? words : `${words}${say.story.space}${say.story.situations.alsoWaiting(rest)}`;
+}
+
+function isJoinable({ what, cause }: WaiterWithCause): boolean {
+  return what[0] === 'waiter.reader' || (what[0] === 'waiter.writes' && !blocksUntilUserActs(cause));
+}
+
+function regionsOf(waits: readonly WaiterWithCause[]): RegionId[] {
+  const ids = waits.flatMap(({ what }) =>
+    what[0] === 'waiter.writes' && typeof what[1] !== 'number' ? what[1] : [],
+  );
+  return [...new Set(ids)].sort((a, b) => a - b);
+}
+
+/** Names everyone who waits in `group`: the writes to all of its Regions, or all of its readers. */
+function waiterOfAll({ what }: WaiterWithCause, group: readonly WaiterWithCause[]): WaiterStatement {
+  if (group.length < 2) return what;
+  if (what[0] === 'waiter.writes') return [what[0], regionsOf(group)];
+  return what[0] === 'waiter.reader' ? [what[0], group.map((each) => each.what[1]).join(', ')] : what;
+}
+
+function describeOneWait(wait: WaiterWithCause, frame: Frame, isRootTold: boolean): string {
+  const dedicated =
+    wait.refused === true
+      ? null
+      : (clientWords(wait, frame, isRootTold) ?? commonWords(wait, frame, isRootTold));
   return (
-    clientWords(wait, frame, own !== undefined) ??
-    commonWords(wait, frame, own !== undefined) ??
-    markUpEntityNames(describeCause(own === undefined ? describeWait(wait) : tellEnd(wait), frame))
+    dedicated ?? markUpEntityNames(describeCause(isRootTold ? tellEnd(wait) : describeWait(wait), frame))
   );
 }
 
@@ -122,7 +164,7 @@ function commonWords({ what, cause }: WaiterWithCause, frame: Frame, isRootTold:
   const words = say.story.situations;
   const root = markUpEntityNames(describeCause(cause.says, frame));
   const first = cause.chain[0]?.[0];
-  const regions = what[0] === 'waiter.writes' && typeof what[1] !== 'number' ? what[1] : [];
+  const regions = regionsOf([{ what, cause }]);
   if (cause.says[0] === 'cause.changefeed-paused') return words.changefeedStopped(cause.says[1]);
   // A client waiting for a leader does not prove that the Region has none: the leader may only be unreachable.
   const isLeaderless =
@@ -143,7 +185,8 @@ export function disasterRecoveryText({ recovery }: Frame): string | null {
   const words = say.story.recovery;
   const { way, rpoMs, rtoMs, lostTxns, tornTxns } = recovery;
   if (way === 'switchover') return rtoMs === null ? words.switching : words.switched(rtoMs * 1_000, lostTxns);
-  if (way === null) return words.lost(rpoMs * 1_000, lostTxns + tornTxns);
+  if (way === null || !hasRecoveryUnderWayOrDone(recovery))
+    return words.lost(rpoMs * 1_000, lostTxns + tornTxns);
   if (rtoMs === null) return words.recovering(words.ways[way]);
   return words.recovered(words.ways[way], rtoMs * 1_000, rpoMs * 1_000, lostTxns);
 }

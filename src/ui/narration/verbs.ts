@@ -45,6 +45,8 @@ export type ActionButtonVerb = {
       readonly target: string;
       /** Further actions of the same click: the same action for the other streaming clusters, or a transaction's further statements. */
       readonly also?: readonly Action[];
+      /** Set while the action would lead to a dead end. A click then lets the run go on in strides of this length, until it no longer would. */
+      readonly strideUs?: number;
     }
   | { readonly action: null; readonly why: string; readonly wayBack?: RewindTarget }
 );
@@ -67,7 +69,7 @@ export function isButtonDisabled(verb: ActionButtonVerb): boolean {
 
 /**
  * Returns the Region that the action buttons (verbs) work on: the selected one, else the one chosen last, else the middle one. If the last
- * one was merged away, returns the Region that took its keys.
+ * one was merged away, returns the Region that took its last keys, which a split before that has left with it.
  */
 export function actionTargetRegion(
   frame: Frame,
@@ -78,7 +80,9 @@ export function actionTargetRegion(
   return (
     regions.find(({ id }) => id === regionOfRef(selection)) ??
     regions.find(({ id }) => id === last?.id) ??
-    (last === null ? undefined : regions.findLast(({ startKey }) => startKey <= last.startKey)) ??
+    (last === null
+      ? undefined
+      : regions.findLast(({ startKey }) => last.endKey === '' || startKey < last.endKey)) ??
     regions[Math.floor(regions.length / 2)]
   );
 }

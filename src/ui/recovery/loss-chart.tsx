@@ -1,3 +1,4 @@
+import { max, minIndex, pairs } from 'd3-array';
 import { useRef } from 'react';
 import { must } from '../../base/assert.ts';
 import type { DisasterForecast } from '../../model/drill.ts';
@@ -39,10 +40,9 @@ export function LossChart({
   const size = useSize(area);
   const colours = useColours();
   const chosen = must(prospects[place], 'prospect');
-  // The candidate disaster times are evenly spaced, so the first two give the step.
-  const from = prospects[0]?.at ?? 0;
-  const stepUs = (prospects[1]?.at ?? from + 1) - from;
-  const window = { from, to: from + (prospects.length - 1) * stepUs };
+  // The candidate disaster times are evenly spaced, except for that of the run's own disaster.
+  const stepUs = max(pairs(prospects, (a, b) => b.at - a.at)) ?? 1;
+  const window = { from: prospects[0]?.at ?? 0, to: prospects.at(-1)?.at ?? 0 };
   const box = rect(LEFT, 0, Math.max(0, size.w - LEFT - RIGHT), Math.max(0, size.h - AXIS_H));
   const axis: TimeAxis = { box: { ...box, y: box.h, h: AXIS_H }, window };
   const worst = Math.max(
@@ -64,10 +64,10 @@ export function LossChart({
         box={{ ...box, h: size.h }}
         label={say.recovery.moment}
         valueText={formatTimeToMs(chosen.at)}
-        at={from + place * stepUs}
+        at={chosen.at}
         range={window}
         stepUs={stepUs}
-        onSeek={(at) => onPlace(Math.round((at - from) / stepUs))}
+        onSeek={(at) => onPlace(minIndex(prospects, (each) => Math.abs(each.at - at)))}
       />
     </div>
   );

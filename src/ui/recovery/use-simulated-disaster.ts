@@ -7,7 +7,7 @@ import { usePage } from '../state/context.ts';
 /** Recoveries are simulated once the dragged disaster time has been unchanged for this long. */
 const REST_MS = 150;
 
-/** Returns what a disaster would cost at evenly spaced moments of the open run; null until that is computed. */
+/** Returns what a disaster would cost at many moments of the open run; null until that is computed. */
 export function useDisasterForecasts(): readonly DisasterForecast[] | null {
   const { engine, controller } = usePage();
   const [prospects, setProspects] = useState<readonly DisasterForecast[] | null>(null);

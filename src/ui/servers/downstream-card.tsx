@@ -1,6 +1,6 @@
 import type { ChangefeedRow, DownstreamRow, Frame } from '../../model/frame.ts';
 import type { Delivery } from '../../model/outcome.ts';
-import type { RecoveryReport } from '../../model/report.ts';
+import { hasRecoveryUnderWayOrDone, type RecoveryReport } from '../../model/report.ts';
 import { physicalMs } from '../../model/ts.ts';
 import { formatAge, formatCount } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
@@ -65,8 +65,9 @@ function AfterDisaster({ bill }: { bill: RecoveryReport }) {
   );
 }
 
-function stateOf({ way, claimedTs, rtoMs, equal }: RecoveryReport): string {
-  if (way === null) return say.lane.notRecovered;
+function stateOf(recovery: RecoveryReport): string {
+  const { way, claimedTs, rtoMs, equal } = recovery;
+  if (!hasRecoveryUnderWayOrDone(recovery)) return say.lane.notRecovered;
   if (way === 'switchover') return rtoMs === null ? say.lane.switching : say.lane.switched(formatAge(rtoMs));
   if (rtoMs === null) return say.lane.recovering;
   if (equal === false) return say.recovery.differs;

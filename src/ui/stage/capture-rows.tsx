@@ -1,17 +1,8 @@
 import { Fragment } from 'react';
 import { nameOfSpan } from '../../model/catalogue.ts';
 import type { CaptureRow, CaptureSpanRow } from '../../model/frame.ts';
-import { US_PER_S } from '../../model/time.ts';
-import { isCheckpointProvenWrong } from '../../model/proven-wrong.ts';
-import { rawKvExtraLagUs } from '../../scenario/document/rawkv-lag.ts';
-import { describeCause } from '../base/cause-text.ts';
 import { zoneCutFault } from '../base/cut-zones.ts';
-import {
-  changefeedDeliveryOf,
-  awaitsFirstCheckpoint,
-  changefeedLagUs,
-  missingOrLostLabel,
-} from '../base/lookup.ts';
+import { changefeedDeliveryOf } from '../base/lookup.ts';
 import { refTo } from '../base/refs.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
@@ -24,6 +15,7 @@ import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { rectStyle, StageButton } from './stage-button.tsx';
 import type { StageRowProps } from './stage-button.tsx';
+import { targetBarWords } from './target-bar-words.ts';
 import { InlineRepairButton } from './zone-rows.tsx';
 
 /** A lane for each capture with the spans that it copies, and below them the changefeed's target. */
@@ -217,7 +209,7 @@ function Target({ box, ...props }: StageRowProps & { box: Rect }) {
   const found = frame.changefeeds.find(({ id }) => id === changefeed);
   const server = frame.targets.find((row) => row.changefeed === changefeed);
   const name = server?.process ?? (found?.copiesBack === true ? words.firstCluster : words.secondCluster);
-  const [figure, meaning] = lagWords(props);
+  const [figure, meaning] = targetBarWords(props, props.txns);
   const hasCause = (changefeedDeliveryOf(frame, changefeed)?.cause ?? null) !== null;
   const ref = server === undefined ? refTo.changefeed(changefeed ?? '') : refTo.process(server.process);
   const tabs = frame.changefeeds.length > 1 ? frame.changefeeds : [];
@@ -280,42 +272,4 @@ function Target({ box, ...props }: StageRowProps & { box: Rect }) {
       )}
     </>
   );
-}
-
-/** Returns the target bar's text: the lag, or what a disaster has lost, and an explanation of that value. */
-function lagWords({
-  frame,
-  state,
-  scenario,
-  changefeed,
-  txns,
-}: StageRowProps): readonly [figure: string, meaning: string] {
-  const words = say.story.stage;
-  const { recovery } = frame;
-  const delivery = changefeedDeliveryOf(frame, changefeed);
-  const lagUs = changefeedLagUs(frame, changefeed);
-  if (delivery === undefined || lagUs === null) {
-    if (recovery !== null)
-      return [
-        words[missingOrLostLabel(recovery)](recovery.rpoMs * 1_000),
-        words.lostMeans(recovery.lostTxns, recovery.tornTxns),
-      ];
-    if (delivery !== undefined)
-      return [delivery.state === 'finished' ? words.finished : words.noChangefeed, ''];
-    // At the very start of a run, the scenario's changefeeds have not been created yet.
-    const isDue = state.scenario?.cluster.changefeeds.some(({ id }) => id === changefeed) === true;
-    return isDue ? [words.starting, words.startingMeans] : [words.noChangefeed, ''];
-  }
-  const overtaken = delivery.overtaken === undefined ? '' : words.overtakenKeys(delivery.overtaken);
-  if (delivery.cause !== null)
-    return [words.behind(lagUs), overtaken + words.waitsFor(describeCause(delivery.cause.says, frame))];
-  if (awaitsFirstCheckpoint(delivery)) return [words.starting, words.startingMeans];
-  if (typeof txns?.atTarget === 'string') return [words.behind(lagUs), txns.atTarget];
-  if (isCheckpointProvenWrong(frame.outcome, delivery))
-    return [words.behind(lagUs), delivery.wrong > 0 ? words.wrongKeys(delivery.wrong) : overtaken];
-  if (overtaken !== '') return [words.behind(lagUs), overtaken];
-  const { cachedUs, safeIntervalUs } = rawKvExtraLagUs(scenario);
-  const isMostlyRawKv =
-    Math.min(cachedUs, safeIntervalUs) >= US_PER_S && lagUs > cachedUs + safeIntervalUs / 2;
-  return [words.behind(lagUs), isMostlyRawKv ? words.rawKvAdds(cachedUs, safeIntervalUs) : words.behindMeans];
 }

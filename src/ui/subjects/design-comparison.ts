@@ -58,13 +58,10 @@ export function comparisonSidesOf({ design, own, baseline }: DesignComparison): 
     ...(baseline === null ? [] : [{ ...baseline, isBaseline: true }]),
   ];
   if (design !== 'partial-checkpoints') {
-    const ids = runs.map((run) =>
-      comparisonSideIdOf(design, run.scenario, run.frame.recovery?.way, run.isBaseline),
-    );
-    // The baseline's name must say that it has no redo log either, since that log may have slowed this run's sink. This is implied if this
-    // run is itself named `redo`.
-    if (ids[1] === 'undo' && ids[0] !== 'redo' && hasRedoLog(own.scenario)) ids[1] = 'undo-alone';
-    return runs.map((run, i) => ({ ...run, id: ids[i] ?? null, stream: null, figures: run.summary.figures }));
+    return runs.map((run) => {
+      const id = comparisonSideIdOf(design, run.scenario, run.frame.recovery?.way, run.isBaseline);
+      return { ...run, id, stream: null, figures: run.summary.figures };
+    });
   }
   const sides = runs.flatMap((run) =>
     run.summary.streams.map((stream) => ({ ...run, stream, figures: stream.figures })),
@@ -88,7 +85,8 @@ export function comparisonSideIdOf(
     case 'follower-replication':
       return scenario.config.replication.mode === 'leader' ? 'leader' : 'agents';
     case 'undo':
-      return methodOf(scenario, way);
+      // Such a baseline is another cluster than the run's own, whose redo log slows its sink and so changes what an undo loses.
+      return isBaseline && !hasRedoLog(scenario) ? 'undo-alone' : methodOf(scenario, way);
   }
 }
 

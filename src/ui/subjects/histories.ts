@@ -246,7 +246,7 @@ function foldCommits(
   };
 }
 
-/** Picks the upstream transactions to draw: torn ones first, then those of the drawn commits, then the newest. */
+/** Picks the upstream transactions to draw: the newest missing ones in up to half the places, then torn ones, those of the drawn commits, and the newest. */
 function foldTxns(
   earlier: readonly UpstreamTxn[],
   later: readonly UpstreamTxn[],
@@ -255,7 +255,9 @@ function foldTxns(
   const drawn = new Set<Ts | null>([...commits.before, ...commits.after].map(({ ts }) => ts));
   const rankOf = ({ state, arrivals }: UpstreamTxn) =>
     2 * Number(state === 'torn') + Number(arrivals.some((at) => drawn.has(at)));
-  const kept = later.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(-TXNS_MAX);
+  const newest = later.filter(({ state }) => state === 'missing').slice(-TXNS_MAX / 2);
+  const others = later.filter((txn) => !newest.includes(txn)).toSorted((a, b) => rankOf(a) - rankOf(b));
+  const kept = [...others, ...newest].slice(-TXNS_MAX);
   return {
     before: earlier.slice(-COMMITS_MAX - 1).map(withTwoRows),
     after: kept.sort((a, b) => a.ts - b.ts).map(withTwoRows),

@@ -34,11 +34,11 @@ export const recoveryStringsEn = {
     sideBySide: 'Recovery methods side by side',
     way: 'method',
     rpo: 'data lost (RPO)',
-    rto: 'downtime (RTO)',
+    rto: 'time to recover',
     lost: 'lost',
     torn: 'torn',
     atOnce:
-      'Lost and torn count transactions. Each recovery begins at once; the time to notice and decide comes on top.',
+      'Lost and torn count transactions. Each recovery begins at once; the downtime (RTO) adds the time to notice and decide.',
     neverEnds: 'does not end within two minutes',
     play: 'Play this',
     equal: (moment: string) => `Checked key by key: equal to upstream as of ${moment}.`,

@@ -61,6 +61,7 @@ export const stageStringsEn = {
     restart: 'restart',
     resume: 'resume',
     cutOff: 'cut off',
+    toClients: (roundTrip: string) => `↓ ${roundTrip} to clients`,
     away: (roundTrip: string) => `A round trip from the clients takes ${roundTrip}.`,
     reconnect: 'cut off · reconnect',
     resolvedTs: 'Resolved ts',
@@ -98,6 +99,7 @@ export const stageStringsEn = {
       `, ${keys} ${keys === 1 ? 'key' : 'keys'} even further: a scan skipped older versions`,
     /** Appends what holds the checkpoint back now. It avoids "because", since something else may have caused the lag so far. */
     waitsFor: (cause: string) => `; ${cause}`,
+    noLeaders: (regions: number) => `${regions} Regions have no leader`,
     starting: 'starting',
     startingMeans: ': the changefeed has no checkpoint yet',
     finished: 'finished',
@@ -210,11 +212,11 @@ export const stageStringsEn = {
       ended: 'run has ended',
       backAt: (us: number) => `at ${secondsWithTenths(us)}`,
       noRegion: 'no Region',
-      noLeader: (id: number) => `${id} has no leader`,
+      noLeader: (id: number) => `Region ${id} has no leader`,
       noPd: 'PD has no leader',
-      unheard: (id: number) => `PD waits for ${id}`,
-      busy: (id: number) => `${id} is busy`,
-      tooFewKeys: (id: number) => `too few keys in ${id}`,
+      unheard: (id: number) => `PD waits for Region ${id}`,
+      busy: (id: number) => `Region ${id} is busy`,
+      tooFewKeys: (id: number) => `Region ${id} has too few keys`,
       noNeighbour: 'no neighbour',
       oneReplica: 'only one replica',
       noFollower: 'no follower is up',
@@ -224,6 +226,14 @@ export const stageStringsEn = {
       noView: 'no view',
       noRedoLog: 'no redo log',
       noSyncpoints: 'no syncpoints',
+      after: { undo: 'after a syncpoint', redo: 'after a log flush' },
+      noLogYet: 'no log yet',
+      barred: {
+        'none-yet': 'no syncpoint yet',
+        collected: 'GC took the syncpoint',
+        'schema-changed': 'the schema changed',
+        deleted: 'the log was deleted',
+      },
       noDisaster: 'no disaster yet',
       noAgent: 'no agent',
       noOwner: 'no owner',
@@ -240,6 +250,10 @@ export const stageStringsEn = {
     wentBack: {
       disaster: (us: number) =>
         `The cluster was lost, so the run went back to ${secondsWithTenths(us)}, before the disaster.`,
+      early: (us: number) =>
+        `There was nothing to recover to yet, so the disaster waited until ${secondsWithTenths(us)}.`,
+      barred: (us: number) =>
+        `GC had taken the syncpoint, so the run went back to ${secondsWithTenths(us)}, right after the disaster.`,
       recovery: (us: number) => `The run went back to ${secondsWithTenths(us)}, before the first recovery.`,
       ended: (us: number) =>
         `The run had ended, so it went back to ${secondsWithTenths(us)}, after the disaster.`,

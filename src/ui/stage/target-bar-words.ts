@@ -1,0 +1,58 @@
+import type { Cause } from '../../model/cause.ts';
+import type { Frame } from '../../model/frame.ts';
+import { isCheckpointProvenWrong } from '../../model/proven-wrong.ts';
+import { US_PER_S } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { rawKvExtraLagUs } from '../../scenario/document/rawkv-lag.ts';
+import { describeCause } from '../base/cause-text.ts';
+import {
+  changefeedDeliveryOf,
+  awaitsFirstCheckpoint,
+  changefeedLagUs,
+  missingOrLostLabel,
+} from '../base/lookup.ts';
+import { say } from '../strings/index.ts';
+import type { StageRowProps } from './stage-button.tsx';
+
+/** Returns the target bar's text: the lag, or what a disaster has lost, and an explanation of that value. */
+export function targetBarWords(
+  { frame, scenario, changefeed }: { frame: Frame; scenario: ScenarioDoc; changefeed: string | null },
+  txns: StageRowProps['txns'],
+): readonly [figure: string, meaning: string] {
+  const words = say.story.stage;
+  const { recovery } = frame;
+  const delivery = changefeedDeliveryOf(frame, changefeed);
+  const lagUs = changefeedLagUs(frame, changefeed);
+  if (delivery === undefined || lagUs === null) {
+    if (recovery !== null)
+      return [
+        words[missingOrLostLabel(recovery)](recovery.rpoMs * 1_000),
+        words.lostMeans(recovery.lostTxns, recovery.tornTxns),
+      ];
+    if (delivery !== undefined)
+      return [delivery.state === 'finished' ? words.finished : words.noChangefeed, ''];
+    // At the very start of a run, the scenario's changefeeds have not been created yet.
+    const isDue = scenario.cluster.changefeeds.some(({ id }) => id === changefeed);
+    return isDue ? [words.starting, words.startingMeans] : [words.noChangefeed, ''];
+  }
+  const overtaken = delivery.overtaken === undefined ? '' : words.overtakenKeys(delivery.overtaken);
+  if (delivery.cause !== null)
+    return [words.behind(lagUs), overtaken + words.waitsFor(causeWords(delivery.cause, frame))];
+  if (awaitsFirstCheckpoint(delivery)) return [words.starting, words.startingMeans];
+  if (typeof txns?.atTarget === 'string') return [words.behind(lagUs), txns.atTarget];
+  if (isCheckpointProvenWrong(frame.outcome, delivery))
+    return [words.behind(lagUs), delivery.wrong > 0 ? words.wrongKeys(delivery.wrong) : overtaken];
+  if (overtaken !== '') return [words.behind(lagUs), overtaken];
+  const { cachedUs, safeIntervalUs } = rawKvExtraLagUs(scenario);
+  const isMostlyRawKv =
+    Math.min(cachedUs, safeIntervalUs) >= US_PER_S && lagUs > cachedUs + safeIntervalUs / 2;
+  return [words.behind(lagUs), isMostlyRawKv ? words.rawKvAdds(cachedUs, safeIntervalUs) : words.behindMeans];
+}
+
+/** A cause names the one Region that holds the checkpoint back most, but the changefeed waits for every Region without a leader. */
+function causeWords({ says }: Cause, frame: Frame): string {
+  const leaderless = frame.regions.filter(({ leader }) => leader === 0).length;
+  return says[0] === 'cause.no-leader' && leaderless > 1
+    ? say.story.stage.noLeaders(leaderless)
+    : describeCause(says, frame);
+}
