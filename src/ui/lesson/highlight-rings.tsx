@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import { inflateRect, overlaps, rect, type Rect } from '../base/geometry.ts';
 import { refsDrawnForEntity } from '../base/refs.ts';
+import { reveal, scrollersOf } from '../base/reveal.ts';
 import { rectStyle } from '../stage/stage-button.tsx';
 import { useUi } from '../state/context.ts';
 
@@ -34,8 +35,10 @@ export function HighlightRings({ at }: { at: string | undefined }) {
       pointed = all;
       // Scroll the element into view only when the layout has changed, so that the user can scroll away.
       const before = layout;
-      layout = all[0] === undefined ? [] : layoutAround(all[0]);
-      if (all[0] !== undefined && !isDeepEqual(layout, before)) reveal(all[0]);
+      // On a phone the run with the rule lies below the one without it. Show as much of it as leaves the highlight in view.
+      const wanted = [screen.querySelector('[data-side=safe]'), all[0]].flatMap((each) => each ?? []);
+      layout = wanted.flatMap(layoutAround);
+      if (!isDeepEqual(layout, before)) for (const each of wanted) reveal(each, RING_PX);
     };
     const update = () => {
       point(refs.flatMap((ref) => named(screen, ref)));
@@ -83,14 +86,6 @@ function named(screen: Element, ref: string): Element[] {
   );
 }
 
-/** Returns an element's ancestors that scroll vertically, innermost first. In a short window, the lesson's picture is among them. */
-function scrollersOf(element: Element | undefined): Element[] {
-  const parent = element?.parentElement;
-  if (!parent) return [];
-  const scrolls = parent.scrollHeight > parent.clientHeight && getComputedStyle(parent).overflowY === 'auto';
-  return scrolls ? [parent, ...scrollersOf(parent)] : scrollersOf(parent);
-}
-
 /**
  * Returns the measurements that scrolling does not change: the element's y position as if its ancestors were not scrolled, and the heights
  * of those that scroll.
@@ -102,18 +97,6 @@ function layoutAround(element: Element): number[] {
     Math.round(y),
     ...scrollers.flatMap(({ clientHeight, scrollHeight }) => [clientHeight, scrollHeight]),
   ];
-}
-
-/**
- * Scrolls an element into view within the lesson. `scrollIntoView` would also scroll the sentence away, and scroll the host page of an
- * embed.
- */
-function reveal(element: Element): void {
-  for (const scroller of scrollersOf(element).filter((each) => each.matches('main *'))) {
-    const { y, h } = inflateRect(boxOf(element), RING_PX);
-    const { top, bottom } = scroller.getBoundingClientRect();
-    scroller.scrollTop += Math.min(y - top, Math.max(0, y + h - bottom));
-  }
 }
 
 /**

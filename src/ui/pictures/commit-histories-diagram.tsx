@@ -137,6 +137,8 @@ function Commit({
   const hasNote = isLater && h >= 2.5 * em && (hasTimestamps || isNow || isUndone);
   const notes = { undone: words.undone, now: words.now, ts: shortTs(ts) };
   const size = isLater && w > 4 * em ? 1.25 : 1;
+  // Among a bank's sums, a bare number of rows would read as a sum.
+  const ofRows = [words.rows(rows), picture.rightSum === null ? String(rows) : '–'];
   return (
     <g
       data-dashed={isUndone || undefined}
@@ -156,7 +158,7 @@ function Commit({
           isBold
           tone={firstTrueKey({ quiet: isUndone, on: isFilled, accent: isWrong }, 'ink')}
         >
-          {firstFittingLabel(sum === null ? [words.rows(rows), String(rows)] : [String(sum)], size * em, w)}
+          {firstFittingLabel(sum === null ? ofRows : [String(sum)], size * em, w)}
         </Text>
       </g>
       {hasNote && (
@@ -293,25 +295,23 @@ function Counts({ picture: { counts, isLost }, layout: { band, em, isNarrow } }:
 }
 
 /**
- * The headings of the upstream and downstream rows, which a narrow picture shows instead of a label column. After a disaster, the bank's
- * total is shown below the cards of the recovery methods.
+ * The headings of the upstream and downstream rows, which a narrow picture shows instead of a label column. After a disaster, a tall
+ * picture shows the bank's total below the cards of the recovery methods.
  */
 function Headings({ picture: { sum, rightSum, isLost }, layout: { band, em, tool } }: Props) {
   const words = say.histories;
-  const y = tool === null ? band.y + band.h + 3.2 * em : tool.y + tool.h - 2 * em;
   return (
     <>
       <Text x={0} y={0.8 * em} tone={isLost ? 'accent' : 'ink'} size={1.15}>
         <tspan fontWeight={650}>{words.upstream}</tspan> · {words.txns}
       </Text>
-      {tool === null || sum === null ? (
-        <Text x={0} y={y} tone="ink" size={1.15}>
-          <tspan fontWeight={650}>{words.downstream}</tspan> · {rightSum === null ? words.sizes : words.sums}
-        </Text>
-      ) : (
+      <Text x={0} y={band.y + band.h + 2.8 * em} tone="ink" size={1.15}>
+        <tspan fontWeight={650}>{words.downstream}</tspan> · {rightSum === null ? words.sizes : words.sums}
+      </Text>
+      {tool !== null && tool.h > 16 * em && sum !== null && (
         <Text
           x={band.w / 2}
-          y={y}
+          y={tool.y + tool.h - 2 * em}
           align="middle"
           tone={sum === rightSum ? 'water' : 'accent'}
           size={2}

@@ -25,11 +25,14 @@ export function layoutCommitHistories(
   const isNarrow = w - left < 44 * em;
   const hasTool = hasLabels && isLost && h >= 18 * em;
   const margin = hasLabels ? 1.9 * em : 0;
-  const upperH = hasTool ? clamp(h - 13.7 * em, 10.5 * em, 23 * em) : Math.min(h, 34 * em);
-  // If there is no room for labels at the left, a tall picture labels its rows with headings above and below them.
-  const headingH = hasLabels && left === 0 && h > 40 * em ? 1.7 * em : 0;
+  const { headingH, upperH } = upperPartOf(h, em, hasTool, hasLabels && left === 0);
   const top = hasLabels ? headingH + margin + (isLost ? 4 : 0) : 0;
-  const band = rect(left, top, w - left - (left === 0 ? 0 : 0.7 * em), Math.max(0, upperH - top - margin));
+  const band = rect(
+    left,
+    top,
+    w - left - (left === 0 ? 0 : 0.7 * em),
+    Math.max(0, upperH - top - margin - headingH),
+  );
   const share = isNarrow ? 0.17 : 0.265;
   const lineX = band.x + (pairs.length === 0 ? 0 : share * band.w);
   const [pad, right] = [0.55 * em, band.x + band.w];
@@ -69,6 +72,15 @@ export function layoutCommitHistories(
     })),
     tool: hasTool ? rect(band.x, upperH + 0.5 * em, band.w, h - upperH - 0.5 * em) : null,
   };
+}
+
+/** Returns the height of the part above the tool's cards, and of each heading in it. Headings replace the labels at the left, where they fit. */
+function upperPartOf(h: number, em: number, hasTool: boolean, wantsHeadings: boolean) {
+  const headingH = wantsHeadings && h >= (hasTool ? 21.4 : 13) * em ? 1.7 * em : 0;
+  const upperH = hasTool
+    ? clamp(h - 13.7 * em, 10.5 * em + 2 * headingH, 23 * em + headingH)
+    : Math.min(h, 34 * em + headingH);
+  return { headingH, upperH };
 }
 
 /**

@@ -50,7 +50,14 @@ export function FaultAndTimerOverlays(props: StageRowProps) {
       : { x: layout.header.x, y: box.y - 2, ...RECONNECT_PX },
   );
   const tags = layout.bands.flatMap((band) => zoneRoundTripTagOf(props.scenario, layout, band)?.box ?? []);
-  const taken = [...key, ...buttons, ...tags, ...backlogs.map(({ box }) => box)];
+  // Read clients and the labels of their reads fill the strip below their zone's stores.
+  const readers = layout.bands.flatMap(({ zone, box, lines }) => {
+    const line = lines.at(-1);
+    if (line === undefined || frame.reads?.readers.some(({ az }) => az === zone.id) !== true) return [];
+    const y = line.cellY + line.cellH;
+    return { ...layout.header, y, h: box.y + box.h - y };
+  });
+  const taken = [...key, ...buttons, ...tags, ...readers, ...backlogs.map(({ box }) => box)];
   const placed = layoutStatusNotes(
     statusNotesInFrame(frame),
     layout,

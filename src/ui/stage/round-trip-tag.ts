@@ -6,13 +6,11 @@ import type { StageLayout } from './layout.ts';
 /** Returns a zone's round-trip time from the client, and the box of the tag that shows it; null for a near zone. */
 export function zoneRoundTripTagOf(
   scenario: ScenarioDoc,
-  { header, isCompact }: StageLayout,
+  { header }: StageLayout,
   { zone, box }: StageLayout['bands'][number],
 ): { us: number; box: Rect } | null {
   const { distances, clientAz } = scenario.cluster;
   const us = distances === undefined ? 0 : roundTripUs(scenario, clientAz, zone.id);
-  // In a compact layout the zones' names fill their column, so the round-trip tag is placed between the rows of cells.
-  return us < CROSS_CITY_MIN_US
-    ? null
-    : { us, box: rect(header.x - (isCompact ? 4 : 52), box.y - 7, 48, 14) };
+  // The zones' names fill their column, so the tag is placed between the rows of cells.
+  return us < CROSS_CITY_MIN_US ? null : { us, box: rect(header.x - 4, box.y - 7, 112, 14) };
 }

@@ -4,6 +4,7 @@ import { parseSql } from '../../model/streaming/sql.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import type { SqlError } from '../../model/words/streaming.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
+import { reveal } from '../base/reveal.ts';
 import { say, tell } from '../strings/index.ts';
 import { usePerformAction } from './use-perform-action.ts';
 
@@ -51,7 +52,7 @@ export function SqlBox({ streams }: { streams: readonly StreamRow[] }) {
         </button>
       </form>
       {error !== null && (
-        <p role="alert" className="text-bad">
+        <p ref={reveal} role="alert" className="mt-1.5 text-bad">
           {tell(error)}
         </p>
       )}

@@ -22,7 +22,7 @@ export const courseStringsZh: TranslationOf<typeof english> = {
       name: '客户端的写入，以及各 store 的保存情况',
       client: '客户端',
       waits: (time) => `已等 ${time}`,
-      ok: (time) => `OK，用时 ${time}`,
+      ok: (time) => `OK ${time}`,
       store: (id) => `Store ${id}`,
       roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', down: '宕机' },
       disk: '磁盘',
