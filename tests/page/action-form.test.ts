@@ -30,6 +30,7 @@ import { allOfferedActions } from '../../src/ui/offers/offers.ts';
 import { isRedundantAction } from '../../src/ui/offers/redundant.ts';
 import { say, loadLanguage } from '../../src/ui/strings/index.ts';
 import { judgedBy } from '../offers.ts';
+import { parseFieldValue } from '../../src/ui/actions/form/values.ts';
 
 const engine = engineAt(storyOf('a-store-dies'), 5_000_000);
 engine.act({ do: 'fault', id: 'cut', fault: 'partition-az', with: { az: 'az-3' } });
@@ -169,4 +170,11 @@ test('defaults are shown in milliseconds and per cent', () => {
 test('a typed fault must have its own parameters', () => {
   const read = parseTypedAction('fault id=f fault=slow-link from=store-1 to=store-2 delay=200ms');
   expect(must(read.ok ? null : read.error, 'the refusal')).toContain('no parameter "delay"');
+});
+
+test('a list of keys or pairs drops the spaces around its parts', () => {
+  const typed = (type: 'pairs' | 'keys', text: string) =>
+    parseFieldValue({ type, unit: '', min: 0, max: 0 } as Parameters<typeof parseFieldValue>[0], text);
+  expect(typed('pairs', ' a=1, b = x = y ')).toEqual({ ok: true, value: 'a=1,b=x = y' });
+  expect(typed('keys', 'a, b c ,d')).toEqual({ ok: true, value: 'a,b c,d' });
 });

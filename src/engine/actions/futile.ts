@@ -22,6 +22,8 @@ export function whyFaultIsFutile(action: Action, world: World): RefusalStatement
 }
 
 function whyIdle(effect: FaultEffect, world: World): RefusalStatement | null {
+  if ('from' in effect && effect.from === effect.to && world.hasProcess(effect.from))
+    return ['no.link-to-itself', effect.from];
   if ('from' in effect)
     return savesInEtcd(effect.from, world) && savesInEtcd(effect.to, world)
       ? ['no.talk', effect.from, effect.to, ETCD]

@@ -43,7 +43,7 @@ export const faultWords: TranslationsFor<FaultSentences> = {
   'fault.link-slow': (from, to, ways, addUs) =>
     `${link(from, to, ways)} is slower by ${formatDuration(addUs)}`,
   'fault.link-lossy': (from, to, ways, lossPpm) =>
-    `${link(from, to, ways)} resets at ${lossPpm} of a million messages`,
+    `${link(from, to, ways)} resets at ${lossPpm / 10_000} % of its messages`,
   'fault.disk-slow': (process, addUs, io) =>
     `every ${io === 'all' ? 'disk write' : 'fsync'} of ${process} takes ${formatDuration(addUs)} longer`,
   'fault.disk-lies': (process) => `the disk of ${process} acknowledges what it has not written`,

@@ -171,6 +171,7 @@ export type RefusalSentences = {
   'no.moment': [action: string, at: SimTime, untilUs: SimTime];
 
   'no.fault': [id: string];
+  'no.link-to-itself': [process: ProcessId];
   'no.talk': [from: ProcessId, to: ProcessId, through: ProcessId];
   'no.disk-of': [process: ProcessId, all: string];
   'no.store-fault': [process: ProcessId, all: string];
@@ -390,6 +391,7 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
     `${action} at ${formatTimeToMs(at)}: the run lasts from 0 to ${formatTimeToMs(untilUs)}`,
 
   'no.fault': (id) => `no fault ${JSON.stringify(id)} is active`,
+  'no.link-to-itself': (process) => `both ends of the link are ${process}; expected two different processes`,
   'no.talk': (from, to, through) =>
     `${from} and ${to} talk only through ${through}; try the link between ${from} and ${through}`,
   'no.disk-of': (process, all) => `${process} has no disk of its own; try ${all}`,

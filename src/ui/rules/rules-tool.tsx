@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { formatChanges, NO_VARIANT_CHANGES } from '../../scenario/document/variant.ts';
 import { ruleHolds, RULES, withRuleSwitched } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/rule.ts';
+import { rulesSwitchedOff } from '../../scenario/rules/switched-off.ts';
 import { splitTerms } from '../glossary/split.ts';
 import { TextPiecesWithTerms } from '../glossary/term.tsx';
 import { usePage, useUi } from '../state/context.ts';
@@ -27,6 +28,7 @@ import { searchRules } from './search.ts';
 export function RulesTool() {
   const { controller } = usePage();
   const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);
+  const original = useUi((state) => state.original);
   const [area, setArea] = useState<RuleArea | 'replication'>('raft');
   const [text, setText] = useState('');
   if (scenario === null) return null;
@@ -34,8 +36,9 @@ export function RulesTool() {
   const words = say.rules;
   const wanted = text.trim();
   const rules = wanted === '' ? RULES.filter((rule) => areaOfRule(rule) === area) : searchRules(wanted);
+  const off = rulesSwitchedOff(switched, original?.rules ?? switched);
   const offIn = (id: RuleArea) =>
-    RULES.filter((rule) => areaOfRule(rule) === id && switched.off.includes(rule.id)).length;
+    RULES.filter((rule) => areaOfRule(rule) === id && off.includes(rule.id)).length;
   const chips = RULE_AREAS.map((id) => ({
     id,
     words: offIn(id) === 0 ? words.areas[id] : `${words.areas[id]} · ${say.header.rulesOff(offIn(id))}`,

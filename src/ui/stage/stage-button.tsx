@@ -108,10 +108,10 @@ const SpotButton = memo(function SpotButton({
         onClick={({ currentTarget, detail }) => {
           onChoose?.();
           controller.select(target);
-          // A keyboard click (`detail` is 0) skips the row of likely actions, since the menu suits the keyboard better.
+          // A keyboard click (`detail` is 0) opens the menu at once, since that suits the keyboard better than the row of likely actions.
           const showsActions = hasActions && detail > 0 && opened === null;
           setOpened(showsActions ? currentTarget : null);
-          if (!showsActions && (isSelected || opensAtOnce)) openMenuOf(currentTarget);
+          if (!showsActions && (isSelected || opensAtOnce || detail === 0)) openMenuOf(currentTarget);
         }}
       >
         {children}

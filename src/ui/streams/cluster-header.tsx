@@ -22,6 +22,7 @@ export function StreamClusterHeader({
     value: T,
     all: readonly T[],
     statement: (value: string) => string,
+    names: Readonly<Record<string, string>> = {},
   ) => (
     <label>
       {label}{' '}
@@ -30,7 +31,9 @@ export function StreamClusterHeader({
         onChange={(event) => act({ do: 'sql', text: statement(event.target.value), stream: id })}
       >
         {[...new Set([...all, value])].map((each) => (
-          <option key={each}>{each}</option>
+          <option key={each} value={each}>
+            {names[String(each)] ?? each}
+          </option>
         ))}
       </select>
     </label>
@@ -44,7 +47,7 @@ export function StreamClusterHeader({
         <span className="streams-commits">{say.streams.commits[params.scope]}</span>{' '}
         <span className="num">{id}</span>
       </h2>
-      {choice(say.streams.scope, params.scope, COMMIT_SCOPES, alter('scope'))}
+      {choice(say.streams.scope, params.scope, COMMIT_SCOPES, alter('scope'), say.streams.choices)}
       <span className="streams-more">
         {choice(
           say.streams.interval,
@@ -58,8 +61,20 @@ export function StreamClusterHeader({
           [1, 2, 5, 10],
           alter('checkpoint_frequency'),
         )}
-        {choice(say.streams.isolation, params.isolation ? 'on' : 'off', ['on', 'off'], alter('isolation'))}
-        {choice(say.streams.policy, policy, QUERY_POLICIES, (value) => `SET query_policy = '${value}'`)}
+        {choice(
+          say.streams.isolation,
+          params.isolation ? 'on' : 'off',
+          ['on', 'off'],
+          alter('isolation'),
+          say.streams.choices,
+        )}
+        {choice(
+          say.streams.policy,
+          policy,
+          QUERY_POLICIES,
+          (value) => `SET query_policy = '${value}'`,
+          say.streams.choices,
+        )}
       </span>
       {processes.map(({ id: process, health }) => {
         const action = { do: ACTION_FOR_HEALTH[health], process };

@@ -126,6 +126,7 @@ export const REGION_EXERCISE: Turn = {
       together:
         'There are {regions} Regions, but **store {store}** leads them all. A split alone moves no leader.',
       idle: 'Two stores lead the {regions} Regions, and **store {store}** only follows. It needs a Region’s leader moved to it.',
+      few: 'Each of the {regions} Regions has one leader, so **store {store}** only follows. Three leaders need a third Region: split again.',
       spread:
         'Yes: every store leads some of **the {regions} Regions**, so all three take writes. That is how a cluster spreads its load.',
     },
@@ -137,7 +138,8 @@ export const REGION_EXERCISE: Turn = {
       const figures = { regions, store };
       if (regions === 1 || leaders.size === 3)
         return { kind: regions === 1 ? 'one' : 'spread', figures, points: 'stage:regions' };
-      return { kind: leaders.size === 1 ? 'together' : 'idle', figures, points: `store:${store}` };
+      const lacking = regions < STORES.length ? 'few' : 'idle';
+      return { kind: leaders.size === 1 ? 'together' : lacking, figures, points: `store:${store}` };
     },
   ),
 };

@@ -33,6 +33,21 @@ export function isBareNumber(text: string): boolean {
 /** Parses a field's text, checking numbers and their ranges. The format of a text value is checked later, with the whole action. */
 export function parseFieldValue(field: FormField, typed: string): Result<FormFieldValue> {
   const { type, unit, min, max } = field;
+  // People type a space after a comma, and do not mean it as a part of the next key.
+  if (type === 'pairs')
+    return ok(
+      typed
+        .split(',')
+        .map((pair) => pair.trim().replace(/\s*=\s*/, '='))
+        .join(),
+    );
+  if (type === 'keys')
+    return ok(
+      typed
+        .split(',')
+        .map((key) => key.trim())
+        .join(),
+    );
   if (unit === '' && !WHOLE.has(type)) return ok(type === 'text' || KEYS.has(type) ? typed : typed.trim());
   const text = tidied(typed);
   if (field.choices.includes(text) || (field.tso === true && parseRealTso(text) !== null)) return ok(text);

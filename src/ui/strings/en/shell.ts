@@ -39,6 +39,8 @@ export const appShellStringsEn = {
     notJudged: 'Not fully judged',
     alerts: (count: number) => `${count} ${count === 1 ? 'alert' : 'alerts'}`,
     fingerprint: 'Fingerprint of everything that has happened: the same run gives the same one everywhere',
+    rulesAreOff: (ids: readonly string[]) =>
+      `This run breaks the protocol: ${ids.join(', ')} ${ids.length === 1 ? 'is' : 'are'} switched off.`,
     rulesOff: (count: number) => `${count} switched off`,
     help: 'Keys and help',
     copyLink: 'Copy link',

@@ -117,6 +117,9 @@ export const basicsLessonsZh = {
   'reshape/idle': [
     '{regions} 个 Region 的 leader 分布在两个 store 上，**store {store}** 只是 follower。还需要把一个 leader 迁给它。',
   ],
+  'reshape/few': [
+    '{regions} 个 Region 各只有一个 leader，所以 **store {store}** 只是 follower。要有三个 leader，就需要第三个 Region：请再分裂一次。',
+  ],
   'reshape/spread': [
     '做到了：**{regions} 个 Region** 的 leader 分布在所有 store 上，三个 store 都在接收写入。集群就是这样分摊负载的。',
   ],

@@ -9,7 +9,8 @@ export const faultsZh: TranslationsFor<FaultSentences> = {
   'fault.zone-cut-off': (zone) => `可用区 ${zone} 被网络隔离`,
   'fault.link-cut': (from, to, ways) => `${link(from, to, ways)} 链路中断`,
   'fault.link-slow': (from, to, ways, addUs) => `${link(from, to, ways)} 延迟增加 ${formatDuration(addUs)}`,
-  'fault.link-lossy': (from, to, ways, lossPpm) => `${link(from, to, ways)} 每百万条消息重置 ${lossPpm} 次`,
+  'fault.link-lossy': (from, to, ways, lossPpm) =>
+    `${link(from, to, ways)} 在 ${lossPpm / 10_000}% 的消息上重置`,
   'fault.disk-slow': (process, addUs, io) =>
     `${process} 的每次${io === 'all' ? '写盘' : ' fsync '}耗时增加 ${formatDuration(addUs)}`,
   'fault.target-error': (process, error, on, percent, aboveBytes) =>

@@ -178,6 +178,7 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
     `无法在 ${formatTimeToMs(at)} 执行 ${action}：运行的时间范围是 0 到 ${formatTimeToMs(untilUs)}`,
 
   'no.fault': (id) => `故障 ${JSON.stringify(id)} 当前未生效`,
+  'no.link-to-itself': (process) => `链路两端都是 ${process}，应为两个不同的进程`,
   'no.talk': (from, to, through) =>
     `${from} 与 ${to} 只通过 ${through} 通信，请改用 ${from} 与 ${through} 之间的链路`,
   'no.disk-of': (process, all) => `${process} 没有自己的磁盘，可选的有 ${all}`,
