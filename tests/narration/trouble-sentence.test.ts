@@ -64,7 +64,7 @@ test.each([
     9,
     [CUT, '6s kill process=store-2'],
     'degraded',
-    /store 2 is down, and store 3 is cut off in zone 3\. Region 3 holds up writes too\. Two readers get no answer/,
+    /No Region has a majority of replicas: store 2 is down, and store 3 is cut off in zone 3\. Two readers get no answer/,
   ],
   [10, [CUT, '7s heal id=cut'], 'ok', /Reader “\w+” had no answer for \d\.\d s/],
   [

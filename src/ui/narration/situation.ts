@@ -82,7 +82,12 @@ function gravest(waits: readonly WaiterWithCause[], frame: Frame, told: Action |
   const alike = all.filter(
     ({ cause, refused }) => cause.end === first.cause.end && refused === first.refused,
   );
-  const same = alike.filter(({ cause }) => isDeepEqual(cause.says, first.cause.says));
+  // Any one of several repairs would give a majority back, so waits with the same root may name different ones.
+  const same = all.filter(
+    (each) =>
+      isDeepEqual(each.cause.says, first.cause.says) &&
+      (alike.includes(each) || (first.cause.says[0] === 'cause.several' && each.refused === first.refused)),
+  );
   // Waits for the same end are told as one, although each Region or reader has a root of its own. A root that needs repair is still named.
   const { end } = first.cause;
   const isJoined =

@@ -40,7 +40,7 @@ export const appShellStringsEn = {
     alerts: (count: number) => `${count} ${count === 1 ? 'alert' : 'alerts'}`,
     fingerprint: 'Fingerprint of everything that has happened: the same run gives the same one everywhere',
     rulesAreOff: (ids: readonly string[]) =>
-      `This run breaks the protocol: ${ids.join(', ')} ${ids.length === 1 ? 'is' : 'are'} switched off.`,
+      `${ids.length === 1 ? 'A rule is' : 'Rules are'} switched off in this run: ${ids.join(', ')}.`,
     rulesOff: (count: number) => `${count} switched off`,
     help: 'Keys and help',
     copyLink: 'Copy link',

@@ -41,7 +41,7 @@ export const appShellStringsZh: TranslationOf<typeof english> = {
     notJudged: '未能全部检查',
     alerts: (count) => `${count} 个告警`,
     fingerprint: '截至当前所有事件的指纹。同一次运行在任何机器上的指纹都相同',
-    rulesAreOff: (ids) => `本次运行不完全遵守协议：${ids.join('、')} 已关闭。`,
+    rulesAreOff: (ids) => `本次运行关闭了规则 ${ids.join('、')}。`,
     rulesOff: (count) => `已关闭 ${count} 条`,
     help: '快捷键与帮助',
     copyLink: '复制链接',
