@@ -3,10 +3,10 @@
  * gives them their names. The engine is one classic script.
  */
 void (async () => {
-  const packed = document.getElementById('files').textContent;
+  const { textContent: packed, dataset } = document.getElementById('files');
   const bytes = Uint8Array.from(atob(packed), (char) => char.charCodeAt(0));
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
-  const { entry, page, engine, run } = await new Response(stream).json();
+  const { entry, page, engine } = await new Response(stream).json();
   const blob = (code) => URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
 
   globalThis.raftideWorker = blob(engine);
@@ -22,7 +22,8 @@ void (async () => {
   // An address that already names a run wins over the saved run, so that a reload keeps the reader's progress.
   if (location.hash.length < 2) {
     const there = new Promise((resolve) => addEventListener('hashchange', resolve, { once: true }));
-    location.hash = run;
+    // Replace the entry. Otherwise Back would lead to this file without its run.
+    location.replace(dataset.run);
     await there;
   }
   await import(`raftide/${entry}`);

@@ -3,11 +3,35 @@ import loader from './loader.js?raw';
 /** The list of the build's files, written by `scripts/offline.mjs`. */
 const LIST = 'files.json';
 
-/**
- * Bundles the page, its assets and a link's run into one HTML file that opens without a server. SQLite is left out, because it is as large
- * as all the rest. `folder` is the URL of the built files.
- */
+/** The parts of a saved page that are the same for every run, by the id of their element. */
+type Build = Readonly<Record<'theme' | 'styles' | 'files', string>>;
+
+/** Bundles the page and a link's run into one HTML file that opens without a server. `folder` is the URL of the built files. */
 export async function bundleAsOneFile(link: string, title: string, folder: string): Promise<Blob> {
+  const { theme, styles, files } = ownBuild() ?? (await fetchBuild(folder));
+  const asText = (text: string) =>
+    text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');
+  const parts = [
+    '<!doctype html><html lang="en"><head><meta charset="utf-8">',
+    '<meta name="viewport" content="width=device-width, initial-scale=1">',
+    `<title>${asText(title)}</title><script id="theme">${theme}</script>`,
+    `<style id="styles">${styles}</style></head><body><div id="root"></div>`,
+    `<script type="text/plain" id="files" data-run="${asText(link.slice(link.indexOf('#')))}">${files}</script>`,
+    `<script>${loader}</script></body></html>\n`,
+  ];
+  return new Blob(parts, { type: 'text/html' });
+}
+
+/** Returns the build that this page holds if it is a saved file itself, which has no server to ask; else null. */
+function ownBuild(): Build | null {
+  const textOf = (id: keyof Build) => document.getElementById(id)?.textContent ?? '';
+  return textOf('files') === ''
+    ? null
+    : { theme: textOf('theme'), styles: textOf('styles'), files: textOf('files') };
+}
+
+/** Fetches and packs the built files. SQLite is left out, because it is as large as all the rest. */
+async function fetchBuild(folder: string): Promise<Build> {
   const names = (await (await get(folder + LIST)).json()) as readonly string[];
   const texts = new Map(
     await Promise.all(
@@ -31,19 +55,10 @@ export async function bundleAsOneFile(link: string, title: string, folder: strin
     entry,
     engine: texts.get(classic),
     page: Object.fromEntries(page.map(([name, code]) => [name, standalone(code, worker)])),
-    run: link.slice(link.indexOf('#')),
   };
   const styles = [...texts].flatMap(([name, text]) => (name.endsWith('.css') ? [text] : [])).join('\n');
   const theme = /<script>([\s\S]*?)<\/script>/.exec(html)?.[1] ?? '';
-  const parts = [
-    '<!doctype html><html lang="en"><head><meta charset="utf-8">',
-    '<meta name="viewport" content="width=device-width, initial-scale=1">',
-    `<title>${title.replaceAll('&', '&amp;').replaceAll('<', '&lt;')}</title><script>${theme}</script>`,
-    `<style>${await withFonts(styles, folder)}</style></head><body><div id="root"></div>`,
-    `<script type="text/plain" id="files">${await packed(JSON.stringify(files))}</script>`,
-    `<script>${loader}</script></body></html>\n`,
-  ];
-  return new Blob(parts, { type: 'text/html' });
+  return { theme, styles: await withFonts(styles, folder), files: await packed(JSON.stringify(files)) };
 }
 
 async function get(path: string): Promise<Response> {
