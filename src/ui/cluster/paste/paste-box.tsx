@@ -21,14 +21,11 @@ export function PasteBox() {
   const picker = useRef<HTMLInputElement>(null);
   const isEmpty = readings.length === 0;
   useEffect(() => {
-    // Handles a paste wherever the focus is, except in a number field. The text bypasses the textarea, which would be too slow with
+    // Handles a paste wherever the focus is, except in a field that takes text of its own. The text bypasses the textarea, which would be too slow with
     // megabytes.
     const take = (event: ClipboardEvent) => {
-      if (
-        event.clipboardData === null ||
-        (event.target instanceof HTMLInputElement && event.target.type === 'number')
-      )
-        return;
+      const isInField = event.target instanceof Element && event.target.matches('input:read-write');
+      if (event.clipboardData === null || isInField) return;
       event.preventDefault();
       const text = event.clipboardData.getData('text/plain');
       if (text === '') void addClusterDumpFiles([...event.clipboardData.files]);
