@@ -73,6 +73,7 @@ import { startRun } from './run/start.ts';
 import { TraceHistory } from './history/trace-history.ts';
 import type { DescribeEvent } from './history/trace-store.ts';
 import { ConditionWatcher } from './history/run-until.ts';
+import { CONSOLE_KINDS } from '../model/console.ts';
 import { TXN_TIMELINE_KINDS } from '../model/txn-timeline-reader.ts';
 import { RunMeter } from './figures/meter.ts';
 import { measureTimeRange } from './figures/range.ts';
@@ -139,6 +140,7 @@ export class EngineCore implements Omit<
           trace: new TraceHistory(
             options.recordsMax,
             options.keptKinds ?? [],
+            CONSOLE_KINDS,
             ...(hasTransactions(run.scenario) ? [TXN_TIMELINE_KINDS] : []),
           ),
           selfTest: new ReplaySelfTest(),

@@ -1,4 +1,5 @@
 import { isDeepEqual } from '../../base/deep-equal.ts';
+import { CONSOLE_KINDS } from '../../model/console.ts';
 import type { EntityRef, Inspection } from '../../model/inspection.ts';
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import type { EngineCalls, TraceFilter } from '../../worker/protocol.ts';
@@ -36,17 +37,6 @@ const LATE_LOG_RECORDS = 6_000;
  * flicker.
  */
 const OPEN_LOG_STAYS_US = 3_000_000;
-const CONSOLE_KINDS: TraceFilter['kinds'] = [
-  'client.answered',
-  'recovery.began',
-  'recovery.refused',
-  'recovery.failed',
-  'recovery.ended',
-  'recovery.served',
-  'redo.meta-read',
-  'backup.ended',
-  'backup.restored',
-];
 /** The heatmap's resolution: no more cells than a reader can distinguish. */
 const HEAT_COLUMNS = 120;
 const HEAT_BANDS = 200;
