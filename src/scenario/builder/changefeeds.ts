@@ -83,7 +83,13 @@ export function setChangefeedTarget(
       ...(wholeTables ? { spans: 1, splitKeys: undefined } : {}),
     });
   });
-  return typeof next === 'string' ? next : withSecondCluster(next, scenario);
+  const moved = typeof next === 'string' ? next : withSecondCluster(next, scenario);
+  const redo = changefeeds.find((changefeed) => changefeed.id === id)?.redo;
+  if (typeof moved === 'string' || redo === undefined) return moved;
+  // The redo log stays if the new target can be recovered from it.
+  return typeof setRedo(moved, id, true) === 'string'
+    ? moved
+    : withChangefeed(moved, id, (changefeed) => ({ ...changefeed, redo }));
 }
 
 export function setSpanCount(scenario: ScenarioDoc, id: string, spans: number): EditResult {

@@ -83,7 +83,7 @@ export function setDistance(scenario: ScenarioDoc, pair: readonly ZoneId[], us: 
 
 /**
  * Sets a zone's round trip to the clients to `us`. Its round trip to another upstream zone becomes the greater of the two zones' round
- * trips to the clients, so no detour through the clients' zone is shorter than the direct link.
+ * trips to the clients, so no detour through the clients' zone is shorter than the direct link. A round trip that was typed stays.
  */
 export function setZoneDistance(scenario: ScenarioDoc, zone: ZoneId, us: number): ScenarioDoc {
   const { clientAz: clientZone } = scenario.cluster;
@@ -91,6 +91,14 @@ export function setZoneDistance(scenario: ScenarioDoc, zone: ZoneId, us: number)
   return withDistances(allowDistance(scenario, [zone], us), (a, b) => {
     const other = a === zone ? b : a;
     if ((a !== zone && b !== zone) || !own.includes(other)) return roundTripUs(scenario, a, b);
-    return other === clientZone ? us : Math.max(us, roundTripUs(scenario, clientZone, other));
+    return other === clientZone ? us : roundTripAfterMove(scenario, zone, other, us);
   });
+}
+
+/** Returns the round trip between two zones once the first is `us` from the clients. One that their distances to the clients do not explain was typed. */
+export function roundTripAfterMove(scenario: ScenarioDoc, moved: ZoneId, other: ZoneId, us: number): number {
+  const fromClients = (zone: ZoneId) => roundTripUs(scenario, scenario.cluster.clientAz, zone);
+  const direct = roundTripUs(scenario, moved, other);
+  const isTyped = direct !== Math.max(fromClients(moved), fromClients(other));
+  return isTyped ? direct : Math.max(us, fromClients(other));
 }
