@@ -103,7 +103,7 @@ test('a lesson is edited under Show everything, and a long caption leaves its bu
   await page.getByRole('button', { name: 'Show everything' }).click();
   const script = await openTool(page, 'Script');
   await script.getByRole('button', { name: 'Remove all' }).click();
-  await script.getByRole('button', { name: 'Undo removal' }).click();
+  await script.getByRole('button', { name: 'Undo' }).click();
   await script.getByRole('button', { name: 'Remove caption 2' }).click();
   const long = `${'x'.repeat(200)}${' and so on'.repeat(170)}`;
   await script.getByLabel('Caption 1', { exact: true }).fill(long);

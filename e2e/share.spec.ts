@@ -121,6 +121,8 @@ test('the document is saved and opened again as the same run; a wrong file is sa
     buffer: Buffer.from('{"v": 1, "id": "mine", "title": "Mine", "seed": "seven"}'),
   });
   await expect(page.getByText(/bad\.json is not a scenario document: .*seed/)).toBeVisible();
+  // A browser reports no change when the file that the field already has is chosen again.
+  await expect(page.locator('input[type=file]')).toHaveValue('');
   expect((await momentOf(page)).fingerprint).toBe(fingerprint);
 });
 

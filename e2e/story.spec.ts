@@ -74,7 +74,7 @@ test('each verb is answered with its steps and a measured sentence @full', async
   }
 });
 
-test('a click ends the script, and one Undo takes quick clicks back together', async ({ page }) => {
+test('a click ends the script, and Undo takes quick clicks back one by one', async ({ page }) => {
   await openFirst(page, '3s');
   const script = await page.evaluate(() => window.raftide.commands());
   await clickAndSeek(page, /^Kill capture/, '3.3s');
@@ -82,8 +82,13 @@ test('a click ends the script, and one Undo takes quick clicks back together', a
   await expect(caption(page)).toContainText('You killed capture B and split Region 4.');
   expect(await page.evaluate(() => window.raftide.commands())).toHaveLength(2);
   expect((await frameOf(page)).stores.map(({ health }) => health)).not.toContain('down');
-  await button(page, 'Undo').click();
-  await expect.poll(() => page.evaluate(() => window.raftide.commands())).toEqual(script);
+  const offers = page.locator('.story-offers');
+  await offers.getByRole('button', { name: 'Undo' }).click();
+  expect(await page.evaluate(() => window.raftide.commands())).toHaveLength(1);
+  await offers.getByRole('button', { name: 'Undo' }).click();
+  expect(await page.evaluate(() => window.raftide.commands())).toEqual(script);
+  await offers.getByRole('button', { name: 'Redo' }).click();
+  expect(await page.evaluate(() => window.raftide.commands())).toHaveLength(1);
 });
 
 test('clicks during slow motion all act, and get one answer', async ({ page }) => {

@@ -1,24 +1,28 @@
-import type { Result } from '../base/result.ts';
-import type { PageAddress } from '../scenario/link/address.ts';
-import { DISPLAY_CHOICE_KEYS } from '../scenario/link/display-choices.ts';
-import type { Viewpoint } from '../scenario/link/viewpoint.ts';
-import { brokenRuleOf, type HuntRequest, type Screen } from '../ui/state/screen.ts';
-import type { UiState, UiStore } from '../ui/state/store.ts';
-import { lessonAddress } from '../ui/state/viewpoint.ts';
 import { isDeepEqual } from '../base/deep-equal.ts';
+import type { Result } from '../base/result.ts';
+import { isPlayheadAtEnd } from '../ui/state/playback.ts';
+import { shownOf, type Shown } from '../ui/state/shown.ts';
+import type { UiState, UiStore } from '../ui/state/store.ts';
+import { visitOf, Visits, type Visit } from './visit.ts';
 
 /** Debounce for writing the URL: dragging moves the playhead many times a second, and browsers limit how often the URL may change. */
 const SETTLE_MS = 250;
 
-/** The extra fields that a run's link gets while the scenario builder or the search for failures is shown over the run. */
-const OPENS: Partial<Record<Screen['kind'], Partial<Viewpoint>>> = {
-  builder: { opens: 'edit' },
-  hunt: { opens: 'hunt' },
-};
+/** Returns a screen's kind for the browser history. A step of the course and the screen of a broken rule count as their run. */
+function kindOf({ screen: { kind } }: UiState): UiState['screen']['kind'] {
+  return kind === 'break' || kind === 'path' ? 'run' : kind;
+}
 
-/** Returns a screen's kind for the browser history. The screen that shows a switched-off protocol rule counts as part of its run. */
-function kindOf({ kind }: Screen): Screen['kind'] {
-  return kind === 'break' ? 'run' : kind;
+/** True if a change of the page gets its own entry in the browser history. Leaving a search for failures replaces the search's entry. */
+function opensEntry(state: UiState, before: UiState): boolean {
+  if (kindOf(state) !== kindOf(before)) return kindOf(before) !== 'hunt';
+  return before.tradeOff === null && state.tradeOff !== null;
+}
+
+/** Returns what a link to the screen holds, apart from the playhead. */
+function withoutMoment(shown: Shown | null): unknown {
+  if (shown === null || !('viewpoint' in shown.address)) return shown?.address;
+  return { ...shown.address, viewpoint: { ...shown.address.viewpoint, at: null } };
 }
 
 /** Normalises a URL for comparison, by dropping its moment and the parameters that the page adds to every link. */
@@ -33,9 +37,17 @@ export interface BrowserTab {
   readonly history: Pick<History, 'state' | 'pushState' | 'replaceState'>;
 }
 
+/** What the page stores in each entry of the browser history. */
+interface Entry {
+  /** The key of the entry's visit. */
+  readonly id: string;
+  /** The `placeOf` of the entry before this one. */
+  readonly from?: string;
+}
+
 /**
- * Keeps the address in step with the page, so that a reload keeps the run. Another story, the builder, the layouts, a hunt and a trade-off each get a history
- * entry; everything else replaces the present one. A story that nobody has touched keeps its short address, and starts again.
+ * Keeps the address in step with what the screen shows, and gives each entry of the browser history its visit back (`visit.ts`). Another story, the builder,
+ * the layouts, a hunt and a trade-off each get an entry; everything else replaces the present one. A story that only plays keeps its short address.
  */
 export class AddressBar {
   /** Counts changes, so that a link that was slow to encode cannot overwrite a newer address. */
@@ -45,10 +57,17 @@ export class AddressBar {
   /** True if another screen or run has opened, so that the next URL written gets a new browser history entry. */
   private needsEntry = false;
   private timer: ReturnType<typeof setTimeout> | undefined;
+  private writing: Promise<void> = Promise.resolve();
+  private shown: Shown | null = null;
+  /** The last state that the URL stands for, while a change is still to be written. It is the entry's visit if that write adds an entry. */
+  private beforeChange: UiState | null = null;
+  private readonly visits = new Visits();
+  /** The id of the entry that the page's state belongs to; null while that entry is still to be added. */
+  private entry: string | null = null;
 
   constructor(
     private readonly store: UiStore,
-    private readonly linkOf: (more: Partial<Viewpoint>) => Promise<Result<string>>,
+    private readonly linkOf: () => Promise<Result<string>>,
     private readonly isEmbedded: boolean,
     private readonly tab: BrowserTab,
   ) {}
@@ -59,149 +78,123 @@ export class AddressBar {
 
   follow(): void {
     this.store.subscribe((state, before) => {
-      // The scenario builder can replace the scenario while a run is still being opened, and the URL must follow that change too.
-      const isRetold =
-        state.opening === null && state.scenario !== null && state.scenario !== before.scenario;
-      if (this.openings > 0 && !isRetold) return;
-      const [kind, left] = [kindOf(state.screen), kindOf(before.screen)];
-      // Choosing a story from the course's list must not replace the list's entry in the browser history.
-      if (kind !== left && kind !== 'course' && !(left === 'course' && kind === 'run')) {
-        this.needsEntry ||= left !== 'hunt';
+      const [was, shown] = [this.shown, shownOf(state)];
+      this.shown = shown;
+      // The user can edit a run that is still being opened, and the URL must follow that.
+      const isEdited =
+        state.history !== before.history &&
+        state.scenario === before.scenario &&
+        state.frame === before.frame;
+      if (this.openings > 0 && !isEdited) return;
+      if (opensEntry(state, before)) {
+        this.leave(before);
+        this.needsEntry = true;
+      }
+      // The course's list closes just before the story that was chosen in it opens, which then cancels the write.
+      if (kindOf(before) === 'course' && kindOf(state) === 'run') this.rememberSoon();
+      else if (!isDeepEqual(withoutMoment(shown), withoutMoment(was))) {
+        this.beforeChange ??= before;
         void this.remember();
-      } else if (before.tradeOff === null && state.tradeOff !== null) this.needsEntry = true;
-      else if (isEdited(state, before) || hasOtherRequest(state.screen, before.screen)) void this.remember();
-      else if ((this.isTouched || keepsMoment(state)) && hasMoved(state, before)) this.rememberSoon();
+      } else if (this.hasMoved(state, before, was)) this.rememberSoon();
     });
   }
 
   /**
    * Calls `opening`, which opens the run of the current URL or of `fragment`. A `fragment` is written to the URL first. If it equals the
-   * current one, the next URL that is written gets the new history entry instead.
+   * current one, the next URL that is written gets the new history entry instead. Without one, `opening` gets the current entry's visit.
    */
-  async open<T>(opening: () => Promise<T>, fragment: string | null = null): Promise<T> {
+  async open<T>(opening: (visit: Visit | null) => Promise<T>, fragment: string | null = null): Promise<T> {
+    this.leave(this.store.getState());
     this.needsEntry = fragment !== null;
-    if (fragment !== null) this.write(fragment);
+    if (fragment !== null || !this.isEmbedded) this.write(fragment ?? this.href);
+    const visit = fragment === null ? this.visits.of(this.entry) : null;
     this.version++;
     this.openings++;
-    this.isTouched = false;
-    clearTimeout(this.timer);
+    this.isTouched = visit?.isTouched ?? false;
+    this.cancelTimer();
     try {
-      return await opening();
+      return await opening(visit);
     } finally {
       this.openings--;
     }
   }
 
+  /** Saves the visits for the next page load. Call this when the page is hidden for a reload or for another site. */
+  saveVisits(): void {
+    this.keepVisit(this.store.getState());
+    this.visits.save();
+  }
+
   /** Writes the page's state into the URL. Asynchronous, because encoding a link takes a moment. */
-  async remember(): Promise<void> {
+  remember(): Promise<void> {
     const mine = ++this.version;
     const { href } = this;
     this.isTouched = true;
-    clearTimeout(this.timer);
-    // Errors are ignored here: a crash is reported elsewhere, with its own link.
-    const address = await this.addressOf(this.store.getState()).catch(() => null);
-    // Skip the write if the user has followed a link meanwhile, even if its `hashchange` has not fired yet.
-    if (address !== null && mine === this.version && href === this.href) this.write(address);
+    this.cancelTimer();
+    this.writing = this.linkOf().then(
+      (link) => {
+        // Skip the write if the user has followed a link meanwhile, even if its `hashchange` has not fired yet.
+        if (mine === this.version && href === this.href) this.write(link.ok ? link.value : href);
+      },
+      // A crash is reported elsewhere, with its own link.
+      () => undefined,
+    );
+    return this.writing;
+  }
+
+  /** Brings the URL's moment up to date, and resolves when it is written. Call this when the user may be about to copy the URL. */
+  flush(): Promise<void> {
+    const isBehind = this.timer !== undefined || (this.isTouched && this.store.getState().playing);
+    return isBehind && this.openings === 0 ? this.remember() : this.writing;
   }
 
   /**
    * The page's only write to the browser history. Back must always change something, so neighbouring entries never have the same `placeOf`.
-   * To ensure that, each entry's state holds the `placeOf` of the previous entry, and returning there adds an entry. An embedded page never
-   * adds to its host's history.
+   * To ensure that, returning to the place of the previous entry adds an entry. An embedded page never adds to its host's history.
    */
   write(address: string): void {
     const { history } = this.tab;
     const [from, to] = [placeOf(this.href), placeOf(address)];
-    if (to !== from && (this.needsEntry || to === history.state) && !this.isEmbedded) {
-      history.pushState(from, '', address);
+    const known = history.state as Partial<Entry> | null;
+    const isNew = to !== from && (this.needsEntry || to === known?.from) && !this.isEmbedded;
+    const id = (isNew ? undefined : known?.id) ?? Math.random().toString(36);
+    if (isNew) {
+      if (!this.needsEntry && this.beforeChange !== null) this.keepVisit(this.beforeChange);
+      history.pushState({ id, from }, '', address);
       this.needsEntry = false;
-    } else history.replaceState(history.state, '', address);
+    } else history.replaceState({ id, from: known?.from }, '', address);
+    this.entry = id;
+    this.beforeChange = null;
+  }
+
+  private leave(state: UiState): void {
+    this.keepVisit(state);
+    this.entry = null;
+  }
+
+  /** While a run is being opened the store has the one before, so the entry keeps the visit that it has. */
+  private keepVisit(state: UiState): void {
+    const visit = this.openings > 0 || this.isEmbedded ? null : visitOf(state, this.isTouched);
+    if (this.entry !== null && visit !== null) this.visits.keep(this.entry, visit);
+  }
+
+  /**
+   * True if the playhead has come to rest elsewhere, or the engine can now give the link its fingerprint. While the run plays, the URL keeps
+   * the moment of the last change, since every URL that is written also enters the browser's list of visited pages.
+   */
+  private hasMoved(state: UiState, before: UiState, was: Shown | null): boolean {
+    if (this.isTouched && this.shown?.run?.isInEngine !== was?.run?.isInEngine) return true;
+    if (state.playing || (!this.isTouched && isPlayheadAtEnd(state))) return false;
+    return before.playing || this.shown?.run?.at !== was?.run?.at;
   }
 
   private rememberSoon(): void {
-    clearTimeout(this.timer);
+    this.cancelTimer();
     this.timer = setTimeout(() => void this.remember(), SETTLE_MS);
   }
 
-  /** Returns the URL fragment for a state of the page, or null if the URL should stay as it is. */
-  private async addressOf(state: UiState): Promise<string | null> {
-    const { screen, opening } = state;
-    const address = lessonAddress(state) ?? (await addressOfScreen(screen));
-    if (address === null && (screen.kind === 'layouts' || screen.kind === 'course' || opening !== null))
-      return null;
-    const link = await (address === null
-      ? this.linkOf(OPENS[screen.kind] ?? {})
-      : encodeUrlFragment(address));
-    return link.ok ? link.value : null;
+  private cancelTimer(): void {
+    clearTimeout(this.timer);
+    this.timer = undefined;
   }
-}
-
-/** Encodes an address as a URL fragment. The encoder is loaded on demand, together with the story library. */
-export async function encodeUrlFragment(address: PageAddress): Promise<Result<string>> {
-  return (await import('../scenario/link/address.ts')).writeAddress(address);
-}
-
-/** The address of a screen that does not depend on the open run. */
-async function addressOfScreen(screen: Screen): Promise<PageAddress | null> {
-  const { kind } = screen;
-  if (kind === 'hunt') return addressOfHunt(screen.request);
-  if (kind !== 'layouts' || screen.request === 'address') return null;
-  return {
-    kind,
-    request: screen.request ?? (await import('../scenario/layouts/presets.ts')).DEFAULT_LAYOUTS_REQUEST,
-  };
-}
-
-function addressOfHunt(request: HuntRequest): PageAddress | null {
-  if (!('scenario' in request)) return { kind: 'hunt', rule: 'rule' in request ? request.rule : null };
-  const { scenario, brokenRule } = request;
-  if (brokenRule === undefined) return null;
-  return {
-    kind: 'run',
-    scenario,
-    viewpoint: { at: null, selection: null, brokenRule, opens: 'hunt' },
-    print: null,
-  };
-}
-
-/** True if the request of the layouts or hunt screen has changed. The URL holds that request, and it can change while the screen stays. */
-function hasOtherRequest(screen: Screen, before: Screen): boolean {
-  return (screen.kind === 'layouts' || screen.kind === 'hunt') && screen !== before;
-}
-
-function isEdited(state: UiState, before: UiState): boolean {
-  if (state.opening !== null) return false;
-  return (
-    before.opening !== null ||
-    state.commands !== before.commands ||
-    state.tool !== before.tool ||
-    state.tradeOff?.runner !== before.tradeOff?.runner ||
-    state.compared !== before.compared ||
-    !isDeepEqual(choicesIn(state), choicesIn(before))
-  );
-}
-
-function choicesIn(state: UiState): readonly unknown[] {
-  const { screen, lesson } = state;
-  const stop = lesson?.isOpen === false ? null : (lesson?.index ?? 0);
-  return [
-    brokenRuleOf(screen),
-    lesson?.isAsking ?? false,
-    stop,
-    ...DISPLAY_CHOICE_KEYS.map((key) => state[key]),
-  ];
-}
-
-/** True if the URL must keep the playhead's time across a reload: while a trade-off plot is shown, or after a lesson has been closed. */
-function keepsMoment({ tradeOff, lesson }: UiState): boolean {
-  return tradeOff !== null || lesson?.isOpen === false;
-}
-
-/**
- * True if the selection has changed, the run has just paused, or the paused playhead has moved. While the run plays, the URL keeps the
- * moment of the last click.
- */
-function hasMoved(state: UiState, before: UiState): boolean {
-  if (state.selection !== before.selection) return true;
-  return !state.playing && (before.playing || state.shownAt !== before.shownAt);
 }

@@ -9,17 +9,11 @@ import { isContinueRunCommand } from '../scenario/document/continuation.ts';
 import { isTestWrite } from '../scenario/document/test-write.ts';
 import { say } from '../ui/strings/index.ts';
 import { parseCondition } from '../ui/state/conditions.ts';
-import {
-  editCommand,
-  switchToAbandonedBranch,
-  redo,
-  removeCommand,
-  undo,
-} from '../ui/state/command-edits.ts';
+import { editCommand, switchToAbandonedBranch, removeCommand } from '../ui/state/command-edits.ts';
 import type { Page } from '../ui/state/page.ts';
 import { fetchRangeTable, selectRange, zoomChartTo } from '../ui/state/range.ts';
-import { divergenceTimeOf } from '../ui/state/edit-history.ts';
-import type { Commands } from '../ui/state/edit-history.ts';
+import { divergenceTimeOf } from '../ui/state/history.ts';
+import type { Commands } from '../ui/state/history.ts';
 import type { RefusalReason } from '../worker/protocol.ts';
 import { runToOpenFromScenario, runToOpenFromUrl, readScenarioDocument } from './address.ts';
 import type { RunToOpen } from './address.ts';
@@ -151,12 +145,12 @@ function editingCalls(page: Page, order: ApiCallQueue) {
     undo: () =>
       order.onArrival(async (release) => {
         release();
-        return withMoment(page, await undo(controller));
+        return withMoment(page, await controller.undo());
       }),
     redo: () =>
       order.onArrival(async (release) => {
         release();
-        return withMoment(page, await redo(controller));
+        return withMoment(page, await controller.redo());
       }),
     commands: () => order.onArrival(() => timedTexts(store.getState().commands)),
     edit: (index, command) =>
@@ -170,9 +164,9 @@ function editingCalls(page: Page, order: ApiCallQueue) {
       }),
     branches: () =>
       order.onArrival(async () => {
-        const { versions, commands } = store.getState();
+        const { history, commands } = store.getState();
         return Promise.all(
-          versions.branches.map(async (branch) => ({
+          (history?.present.branches ?? []).map(async (branch) => ({
             from: divergenceTimeOf(branch, commands) / 1e6,
             newest: branch.newest / 1e6,
             commands: await timedTexts(branch.commands),
@@ -181,7 +175,7 @@ function editingCalls(page: Page, order: ApiCallQueue) {
       }),
     openBranch: (index) =>
       order.onArrival(async () => {
-        const branch = store.getState().versions.branches[index];
+        const branch = store.getState().history?.present.branches[index];
         return branch === undefined
           ? fail(say.timeline.noBranch)
           : withMoment(page, await switchToAbandonedBranch(controller, branch));

@@ -1,6 +1,6 @@
 import { RELEASE_NAME } from '../model/release.ts';
 import { nonDefaultDisplayChoices } from '../scenario/link/display-choices.ts';
-import { userCommandIndexesOf } from '../ui/state/original.ts';
+import { clicksOf } from '../ui/state/original.ts';
 import type { Page } from '../ui/state/page.ts';
 import type { UiStore } from '../ui/state/store.ts';
 import type { EngineClient } from '../worker/client.ts';
@@ -23,7 +23,7 @@ export async function showCrash(error: unknown, page: Page, base: string): Promi
     keyframeAt,
   };
   store.setState({ phase: 'crashed', crash, pendingSeek: null });
-  // Making the full link needs the worker, which may have crashed. The short link above then stays.
+  // The link's encoder may be what could not be fetched. The short link above then stays.
   const link = await page.link().catch(() => null);
   if (link?.ok === true) store.setState({ crash: { ...crash, link: link.value } });
 }
@@ -39,35 +39,28 @@ export async function restartAfterCrash(
   address: AddressBar,
 ): Promise<void> {
   const state = store.getState();
-  const { commands, cursor, crash, selection } = state;
-  const scenario = opener.isAddressLoaded && state.scenario !== null ? { ...state.scenario, commands } : null;
+  const { cursor, crash, selection } = state;
+  const work = state.history && {
+    scenario: state.history.present.document,
+    clicks: clicksOf(state.history.present),
+  };
+  const own = opener.isAddressLoaded ? work : null;
   // A browser does not retry a module whose fetch has failed, so the page must be reloaded.
   if (crash?.trouble === 'unfetched' || !(await engine.restart()).ok) {
-    reloadWithRun(
-      scenario && {
-        scenario,
-        at: Math.floor(cursor),
-        ...nonDefaultDisplayChoices(state),
-        ...userCommandIndexesOf(state),
-      },
-    );
+    reloadWithRun(own && { ...own, at: Math.floor(cursor), ...nonDefaultDisplayChoices(state) });
     return;
   }
-  const run = runToOpenFromScenario(
-    await engine.document().catch(() => scenario ?? defaultRunToOpen().scenario),
-  );
-  const viewpoint = {
-    at: crash?.keyframeAt ?? 0,
-    selection: null,
-    ...userCommandIndexesOf({ ...state, commands: run.scenario.commands }),
-  };
+  const { scenario, clicks } = work ?? { scenario: defaultRunToOpen().scenario, clicks: [] };
+  const run = { ...runToOpenFromScenario(scenario), history: state.history ?? undefined };
+  const viewpoint = { at: crash?.keyframeAt ?? 0, selection: null, clicks };
   store.setState({ crash: null });
   // After a crash from a bug in Raftide, do not restore the screen, selection and display choices: one of them may have caused the crash.
   if (crash?.trouble === 'bug') await opener.open({ ...run, viewpoint });
   else
-    await address.open(() =>
+    await address.open((visit) =>
       opener.openAddress(
-        scenario && { ...run, viewpoint: { ...viewpoint, selection, ...nonDefaultDisplayChoices(state) } },
+        own && visit,
+        own && { ...run, viewpoint: { ...viewpoint, selection, ...nonDefaultDisplayChoices(state) } },
       ),
     );
 }

@@ -11,7 +11,8 @@ import { BROWSER_PAGE_ENVIRONMENT } from '../ui/state/page-environment.ts';
 import { Controller } from '../ui/state/controller.ts';
 import { storedDockHeight } from '../ui/state/dock-height.ts';
 import { storedLetterShortcutsOn } from '../ui/state/letter-keys.ts';
-import { applyLanguage, applyTheme, linkForCopyButton, makeLink } from '../ui/state/page.ts';
+import { applyLanguage, applyTheme } from '../ui/state/page.ts';
+import { linkToShown } from '../ui/state/shown.ts';
 import type { Page } from '../ui/state/page.ts';
 import { createUiStore, INITIAL_UI_STATE } from '../ui/state/store.ts';
 import type { UiState } from '../ui/state/store.ts';
@@ -38,7 +39,7 @@ import { restartAfterCrash, showCrash } from './crash.ts';
 import { watchFileDrops } from './file-drops.ts';
 import { embedOptions, listenToParent } from './embed.ts';
 import { startEngine, startSpareEngine } from './engine.ts';
-import { AddressBar, encodeUrlFragment } from './address-bar.ts';
+import { AddressBar } from './address-bar.ts';
 import { RunOpener } from './opener.ts';
 import { PublishedSite } from './site.ts';
 import { savedRunRelease, takeSavedRun, crashKindOf } from './crash-reload.ts';
@@ -62,7 +63,7 @@ const controller = new Controller({
   crashed: (error) => void crashed(error),
 });
 
-const address = new AddressBar(store, (more) => makeLink(engine, store, more), embedded !== null, window);
+const address = new AddressBar(store, () => linkToShown(engine, store.getState()), embedded !== null, window);
 const opener = new RunOpener(store, controller, address, embedded !== null, (viewpoint) =>
   openTradeOffPlot(page, viewpoint),
 );
@@ -80,8 +81,10 @@ const page: Page = {
   explainScreen: () => void opener.explainScreen(),
   openFragment: (fragment) => void opener.openFragment(fragment),
   openStep: (place, stop) => void opener.openStep(place, stop),
-  link: async () => withBase(await linkForCopyButton(page)),
-  linkTo: async (wanted) => withBase(await encodeUrlFragment(wanted)),
+  link: () => controller.recorded.then(() => linkToShown(engine, store.getState())).then(withBase),
+  // The encoder is loaded on demand, together with the story library.
+  linkTo: async (wanted) =>
+    withBase(await (await import('../scenario/link/address.ts')).writeAddress(wanted)),
   async copyLink(wanted) {
     const given = wanted ?? page.link();
     const making = 'kind' in given ? page.linkTo(given) : given;
@@ -175,12 +178,12 @@ function crashed(error: unknown): Promise<void> {
 function start(): Promise<true> {
   isStarted = true;
   const opened = address
-    .open(async () => {
+    .open(async (visit) => {
       store.setState({ ...INITIAL_UI_STATE, ...initialState() });
       applyTheme(store, store.getState().themeChoice, false);
       await applyLanguage(store, storedLanguage(), false);
       await staying;
-      await opener.openAddress(await takeSavedRun());
+      await opener.openAddress(visit, await takeSavedRun());
     })
     .catch(crashed)
     .then((): true => true);
@@ -207,11 +210,15 @@ watchReducedMotion((reducedMotion) => store.setState({ reducedMotion }));
 store.subscribe((state, before) => {
   if (state.scenario !== before.scenario) document.title = say.app.pageTitle(pageTitleOf(state));
 });
-if (embedded === null) address.follow();
+if (embedded === null) {
+  address.follow();
+  window.addEventListener('blur', () => void address.flush());
+}
 window.addEventListener(
   'hashchange',
-  () => void (isStarted ? address.open(() => forward().then(() => opener.openAddress())) : start()),
+  () => void (isStarted ? address.open((visit) => forward().then(() => opener.openAddress(visit))) : start()),
 );
+window.addEventListener('pagehide', () => address.saveVisits());
 window.addEventListener('raftide:reset', reset);
 window.addEventListener('unhandledrejection', (event) => {
   if (crashKindOf(String(event.reason)) !== 'unfetched') return;

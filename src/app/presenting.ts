@@ -55,15 +55,15 @@ export async function applyShowOptions(
  */
 async function showLook(controller: Controller, look: PageMode): Promise<void> {
   const { store } = controller;
-  const { lesson, scenario, commands, tool } = store.getState();
+  const { lesson, history, tool } = store.getState();
   if (look !== 'lesson') {
     exitLessonToFullView(store);
     if ((look === 'story') !== (tool === null)) toggleDock(controller);
     return;
   }
-  if (lesson === null && scenario !== null && scenario.beats.length > 0)
+  if (lesson === null && history !== null && history.present.document.beats.length > 0)
     store.setState({
-      lesson: createAuthoredLesson({ ...scenario, commands }, displayChoicesForLink(store.getState())),
+      lesson: createAuthoredLesson(history.present.document, displayChoicesForLink(store.getState())),
     });
   await goToLessonStop(controller, lesson?.index ?? 0, lesson?.isAsking === true ? 'ask' : 'jump');
 }

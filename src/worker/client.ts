@@ -8,14 +8,7 @@ import type { LinkFingerprint } from '../scenario/link/fingerprint.ts';
 import type { FramePacket, PackedEngineCalls, PackedTimelineMarks } from './frame-packet.ts';
 import { FrameUnpacker } from './frame-unpacker.ts';
 import { watchLivenessLock } from './liveness-lock.ts';
-import type {
-  EditReply,
-  EngineCalls,
-  LoadReply,
-  AdvanceReply,
-  RefusalReason,
-  TraceFormat,
-} from './protocol.ts';
+import type { EditReply, EngineCalls, LoadReply, AdvanceReply, RefusalReason } from './protocol.ts';
 
 /** The error messages for a worker that failed without giving a reason itself. */
 export const NOT_STARTED_ERROR = 'the worker could not be started';
@@ -28,9 +21,9 @@ export class EngineCrash extends Error {
 }
 
 export interface EngineClient extends EngineCalls {
-  /** Starts a new worker and reloads the scenario with its latest commands, at time 0. */
-  restart(): Promise<Result<LoadReply>>;
-  /** Ends the worker. Until `restart`, every call fails, except that `document` still returns the loaded scenario. */
+  /** Starts a new worker, which has no run yet. Fails if that worker does not answer. */
+  restart(): Promise<Result<unknown>>;
+  /** Ends the worker. Until `restart`, every call fails. */
   close(): void;
   /** The worker's state: `busy` while a call is under way, and `failed` after a crash or `close`. */
   readonly status: 'idle' | 'busy' | 'failed';
@@ -50,8 +43,7 @@ export interface ClientOptions {
 
 /**
  * Creates the page's client for the engine's worker. A call to a failed worker does not hang: `load`, `act`, `rewrite` and `exportTrace`
- * return a failed `Result`, and the others reject with {@link EngineCrash}. `document` still returns the loaded scenario, so that a link
- * can be made.
+ * return a failed `Result`, and the others reject with {@link EngineCrash}.
  */
 export function createEngineClient(options: ClientOptions): EngineClient {
   return new Client(options);
@@ -67,7 +59,6 @@ class Client implements EngineClient {
   private crash: EngineCrash | null = null;
   /** Rejects the calls under way when the worker fails. */
   private pending = new Set<(crash: EngineCrash) => void>();
-  private scenario: ScenarioDoc | null = null;
 
   constructor(options: ClientOptions) {
     this.options = options;
@@ -85,16 +76,11 @@ class Client implements EngineClient {
         this.remote.load(scenario, print, keptKinds, wantedAt),
       );
       if (!loaded.ok) return loaded;
-      this.scenario = scenario;
       return ok({ ...loaded.value, frame: this.frames.frame(loaded.value.frame) });
     });
   }
 
-  retell(scenario: ScenarioDoc, keptKinds: readonly TraceKind[]): Promise<void> {
-    this.scenario = scenario;
-    return this.call(async () => this.remote.retell(scenario, keptKinds));
-  }
-
+  retell: Calls['retell'] = (...args) => this.call(async () => this.remote.retell(...args));
   prepare: Calls['prepare'] = (...args) => this.call(async () => this.remote.prepare(...args));
   unload: Calls['unload'] = () => this.call(async () => this.remote.unload());
   advance: Calls['advance'] = (...args) => this.show(async () => this.remote.advance(...args));
@@ -143,25 +129,18 @@ class Client implements EngineClient {
     this.call(async (): ReturnType<Calls['pointJob']> => this.remote.pointJob(scenario));
   print: Calls['print'] = (...args) => this.call(async () => this.remote.print(...args));
 
-  exportTrace(format: TraceFormat): Promise<Result<string>> {
-    return this.asResult(() =>
-      this.call(async (): Promise<Result<string>> => this.remote.exportTrace(format)),
-    );
-  }
+  exportTrace: Calls['exportTrace'] = (...args) =>
+    this.asResult(() => this.call(async (): Promise<Result<string>> => this.remote.exportTrace(...args)));
 
-  async document(): Promise<ScenarioDoc> {
-    if (this.crash !== null && this.scenario !== null) return this.scenario;
-    return this.call(() => this.remote.document());
-  }
+  document: Calls['document'] = () => this.call(async () => this.remote.document());
 
-  restart(): Promise<Result<LoadReply>> {
+  restart(): Promise<Result<unknown>> {
     this.worker.terminate();
     this.fail(new EngineCrash('the engine is being restarted'));
     this.crash = null;
     this.frames = new FrameUnpacker();
     [this.worker, this.remote] = this.start();
-    const { scenario } = this;
-    return scenario === null ? Promise.resolve(fail('there is no run to load again')) : this.load(scenario);
+    return this.asResult(async () => ok(await this.unload()));
   }
 
   get status(): EngineClient['status'] {
@@ -180,7 +159,6 @@ class Client implements EngineClient {
     return this.asResult(async () => {
       const done = await this.call(run);
       if (!done.ok) return done;
-      if (this.scenario !== null) this.scenario = { ...this.scenario, commands: done.value.commands };
       return ok(this.whole(done.value));
     });
   }

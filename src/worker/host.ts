@@ -288,11 +288,10 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     return finder.advance(engine.at, until, 0);
   }
 
-  async exportTrace(format: TraceFormat): Promise<Result<string>> {
-    const { doc: scenario, newest } = this.engine;
+  async exportTrace(scenario: ScenarioDoc, until: SimTime, format: TraceFormat): Promise<Result<string>> {
     const { formatTraceJsonl, formatPerfettoTrace, recordForExport, formatShivizLog } =
       await import('../engine/export/index.ts');
-    const recording = recordForExport({ ...scenario, untilUs: Math.max(1, newest) });
+    const recording = recordForExport({ ...scenario, untilUs: Math.max(1, until) });
     if (!recording.ok) return recording;
     const write = { perfetto: formatPerfettoTrace, shiviz: formatShivizLog, jsonl: formatTraceJsonl }[format];
     return ok(`${write(recording.value, null).join('\n')}\n`);

@@ -200,8 +200,8 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   spaceTime(from: SimTime, to: SimTime, region?: RegionId): Promise<SpaceTimeDiagramData>;
   /** Returns the messages that one command caused. Call again while it returns `pending`. Null if there were too many events to record. */
   flow(spec: MessageFlowSpec, budgetMs: number): Promise<MessageFlow | null | 'pending'>;
-  /** Exports the run's trace up to its newest moment, as the text of a file for another tool. */
-  exportTrace(format: TraceFormat): Promise<Result<string>>;
+  /** Exports a scenario's trace up to the time `until`, as the text of a file for another tool, without touching the loaded run. */
+  exportTrace(scenario: ScenarioDoc, until: SimTime, format: TraceFormat): Promise<Result<string>>;
   /** Plays one run of a hunt from start to end, without touching the loaded run. */
   huntJob(job: HuntJob): Promise<HuntJobResult>;
   /** Plays one run of a layout comparison, without touching the loaded run. */
@@ -223,7 +223,7 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   /** Rehearses one recovery method after a disaster at `at`, on a copy of the run. */
   rehearse(at: SimTime, way: DrillRecoveryMethod): Promise<DrillResult | null>;
   report(): Promise<Report>;
-  /** Returns the current scenario document, with every command that was carried out. This is what a link must carry. */
+  /** Returns the loaded run's document, with every command that it has. */
   document(): Promise<ScenarioDoc>;
   /** Returns the run's fingerprints up to `until`, as a link carries them. */
   print(until: SimTime): Promise<LinkFingerprint>;

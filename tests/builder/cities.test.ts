@@ -8,11 +8,11 @@ import { cityPlacementOf } from '../../src/scenario/builder/city-rules.ts';
 import { upstreamZones } from '../../src/scenario/builder/distances.ts';
 import { applyEdit, type ScenarioEdit, editRefusalOf } from '../../src/scenario/builder/edits.ts';
 import { newScenario, presetScenario } from '../../src/scenario/builder/presets.ts';
-import { sideEffectOfEdit } from '../../src/scenario/builder/side-effects.ts';
 import { roundTripUs } from '../../src/scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { timersInUseOf } from '../../src/scenario/document/timers.ts';
 import { PRESET_IDS, presetLayout } from '../../src/scenario/layouts/presets.ts';
+import { sideEffectsOf } from './side-effects.ts';
 
 const three = presetScenario('three-cities', '');
 
@@ -178,7 +178,10 @@ test('new zones are named after their city, and a second cluster gets a city of 
 test('the clients leave a city that is lost, and a standby’s first city is lost by a disaster', () => {
   const lose = { do: 'loseCity', city: 'a', at: 2 * US_PER_S } as const;
   const lost = edited(three, lose);
-  expect([lost.cluster.clientAz, sideEffectOfEdit(lose, three, lost)]).toEqual(['b1', 'clients-moved']);
+  expect([lost.cluster.clientAz, sideEffectsOf(lose, three, lost)]).toEqual([
+    'b1',
+    'That also changed the clients’ zone.',
+  ]);
   const { stores } = engineAt(lost, 3 * US_PER_S).frame();
   expect(stores.map(({ health }) => health)).toEqual(['down', 'down', 'up', 'up', 'up']);
   expect(edited(presetScenario('standby', ''), lose).commands).toEqual([{ at: lose.at, do: 'disaster' }]);

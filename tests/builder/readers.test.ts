@@ -6,7 +6,6 @@ import { shownZones } from '../../src/scenario/builder/distances.ts';
 import { applyEdit, type ScenarioEdit, editRefusalOf } from '../../src/scenario/builder/edits.ts';
 import { workloadPresetOf } from '../../src/scenario/builder/load.ts';
 import { newScenario, editableCopy } from '../../src/scenario/builder/presets.ts';
-import { sideEffectOfEdit } from '../../src/scenario/builder/side-effects.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { timersInUseOf } from '../../src/scenario/document/timers.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
@@ -16,6 +15,7 @@ import {
   readWorkloadsOf,
   nonReadWorkloadsOf,
 } from '../../src/scenario/workloads/traits.ts';
+import { sideEffectsOf } from './side-effects.ts';
 
 const ADD = { do: 'addReader', zone: 'az-3' } as const;
 const cities = edited(newScenario(''), { do: 'moveZone', zone: 'az-3', us: 30_000 });
@@ -24,7 +24,7 @@ const story = (id: string) => editableCopy(must(libraryDoc(id), id), 'Mine');
 function made(before: ScenarioDoc, edit: ScenarioEdit) {
   const next = applyEdit(before, edit);
   if (!next.ok) throw new Error(`${JSON.stringify(edit)}: ${JSON.stringify(next.error)}`);
-  return { after: next.value, also: sideEffectOfEdit(edit, before, next.value) };
+  return { after: next.value, also: sideEffectsOf(edit, before, next.value) };
 }
 
 function edited(start: ScenarioDoc, ...edits: readonly ScenarioEdit[]): ScenarioDoc {
@@ -43,24 +43,28 @@ test('a far reader is slow until it reads the past nearby, or moves to the leade
 
 test('the first reader brings a bank, and says so', () => {
   const first = made(cities, ADD);
-  expect([workloadPresetOf(first.after), first.also]).toEqual(['bank', 'bank-chosen']);
+  expect([workloadPresetOf(first.after), first.also]).toEqual([
+    'bank',
+    'That also changed the Regions’ bounds and the load.',
+  ]);
   const second = made(first.after, ADD);
   expect([readWorkloadsOf(second.after).map(({ id }) => id), second.also]).toEqual([['a', 'b'], null]);
 });
 
 test('every story takes a reader or refuses beforehand, and keeps a load of its own', () => {
-  const effects = new Set<string | null>();
+  const keeps = new Set<boolean>();
   for (const { id } of libraryList()) {
     const before = story(id);
     const edit = { do: 'addReader', zone: before.cluster.clientAz } as const;
     if (editRefusalOf(before, edit) !== null) continue;
     const { after, also } = made(before, edit);
-    effects.add(also);
     expect(readWorkloadsOf(after), id).toHaveLength(readWorkloadsOf(before).length + 1);
-    if (also !== 'bank-chosen')
-      expect(after.workload, id).toEqual(expect.arrayContaining([...before.workload]));
+    const isReplaced = firstBankWorkload(before) === undefined && workloadPresetOf(before) !== null;
+    keeps.add(!isReplaced);
+    if (firstBankWorkload(before) === undefined) expect(also, id).toContain('the load');
+    if (!isReplaced) expect(after.workload, id).toEqual(expect.arrayContaining([...before.workload]));
   }
-  expect(effects).toEqual(new Set([null, 'bank-chosen', 'bank-added']));
+  expect(keeps).toEqual(new Set([true, false]));
 });
 
 test('a saved document on fast timers gets fast ones for its first reader', () => {
@@ -91,13 +95,13 @@ test('a reader of accounts that the new bank lacks reads those that it has', () 
   const bank = { ...must(firstBankWorkload(start), 'a bank'), accounts: 500 };
   const large = { ...start, workload: [bank, { ...reader, firstAccount: 400, accounts: 100, keys: 80 }] };
   const { after, also } = made(large, { do: 'load', load: 'tables' });
-  expect([readWorkloadsOf(after), also]).toEqual([[{ ...reader, keys: 60 }], 'readers-widened']);
+  expect([readWorkloadsOf(after), also]).toEqual([[{ ...reader, keys: 60 }], 'That also changed reader a.']);
 });
 
 test('the readers of a removed zone move, and it says so', () => {
   const before = edited(cities, { do: 'addZone' }, ADD);
   const { after, also } = made(before, { do: 'removeZone', zone: 'az-3' });
-  expect([readWorkloadsOf(after)[0]?.az, also]).toEqual(['az-1', 'readers-moved']);
+  expect([readWorkloadsOf(after)[0]?.az, also]).toEqual(['az-1', 'That also changed reader a.']);
   expect(made(before, { do: 'removeZone', zone: 'az-4' }).also).toBeNull();
 });
 
@@ -113,7 +117,7 @@ test('a removed reader takes its commands along, and no others', () => {
     { ...edited(cities, ADD, ADD), commands },
     { do: 'removeReader', reader: 'a' },
   );
-  expect([after.commands, also]).toEqual([[other], 'commands-dropped']);
+  expect([after.commands, also]).toEqual([[other], 'That also removed 3 commands of the script.']);
   expect(after.workload.map(({ id }) => id)).toEqual(['load', 'b']);
 });
 

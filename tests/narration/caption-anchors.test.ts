@@ -5,7 +5,7 @@ import { storyOf } from '../../src/engine/testing.ts';
 import { orThrow } from '../../src/model/arguments.ts';
 import { parseTimedCommand } from '../../src/scenario/actions/parse-action.ts';
 import type { CaptionSpec } from '../../src/scenario/document/document.ts';
-import { captionAnchorsAtPlayhead } from '../../src/ui/state/authoring.ts';
+import { captionAnchorsAtPlayhead } from '../../src/ui/script/authoring.ts';
 import { INITIAL_UI_STATE } from '../../src/ui/state/store.ts';
 
 const S = 1_000_000;

@@ -4,10 +4,10 @@ import { ok } from '../../src/base/result.ts';
 import { captionTimeOf } from '../../src/scenario/document/captions.ts';
 import type { CaptionSpec } from '../../src/scenario/document/document.ts';
 import { World } from '../../src/sim/world.ts';
-import { removeCaptions, editStoryText, undoCaptionRemoval } from '../../src/ui/script/edit-story-text.ts';
+import { removeCaptions, editStoryText } from '../../src/ui/script/edit-story-text.ts';
 import { applyClickedAction } from '../../src/ui/state/apply-click.ts';
-import { insertCaption } from '../../src/ui/state/authoring.ts';
-import { undo } from '../../src/ui/state/command-edits.ts';
+import { editableCaptionsOf, insertCaption } from '../../src/ui/script/authoring.ts';
+import { removeCommand } from '../../src/ui/state/command-edits.ts';
 import { goToLessonStop } from '../../src/ui/state/lesson-moves.ts';
 import { timedLessonStopsOf } from '../../src/ui/state/lesson.ts';
 import { openTab, type TestTab } from './tab.ts';
@@ -42,7 +42,7 @@ test('editing or removing words computes no event, and the stage stands', async 
   );
   await removeCaptions(tab, ({ on }) => 'kind' in on);
   expect(tab.state.marks.map(({ kind }) => kind)).not.toContain('caption');
-  await undoCaptionRemoval(tab);
+  await tab.controller.undo();
   await tab.controller.idle();
   expect([step.mock.calls.length, new Set(stands), tab.state.title]).toEqual([0, new Set([true]), 'Mine']);
   expect(moments()).toEqual(before);
@@ -81,21 +81,31 @@ test('Undo brings back what Back to the lesson has taken away', async () => {
   const { commands } = tab.state;
   await goToLessonStop(tab.controller, 1);
   expect(tab.state.commands).not.toEqual(commands);
-  await undo(tab.controller);
+  await tab.controller.undo();
   expect(tab.state.commands).toEqual(commands);
 });
 
-test('a removal can be undone after other edits and a reload, but not in another lesson of that story', async () => {
-  const [tab, other] = [await openTab('#/hlc-split?t=0.2s'), await openTab('#/hlc-split?t=0.2s')];
+test('a removal can be undone after other edits and a reload', async () => {
+  const tab = await openTab('#/hlc-split?t=0.2s');
   const written = captionsIn(tab);
   await removeCaptions(tab, () => true);
   await editStoryText(tab, (telling) => ok({ ...telling, title: 'Emptied' }));
-  const reloaded = await openTab(await tab.link());
+  tab.unload();
+  const reloaded = await openTab(tab.browser);
+  await reloaded.controller.undo();
   expect(captionsIn(reloaded)).toEqual([]);
-  for (const each of [other, reloaded, reloaded]) {
-    await undoCaptionRemoval(each);
-    expect(captionsIn(each)).toEqual(written);
-  }
+  await reloaded.controller.undo();
+  expect(captionsIn(reloaded)).toEqual(written);
+});
+
+test('an edit late in the script keeps the captions before it, also those that have not been reached', async () => {
+  const tab = await openTab('#/first-light?t=1s&tool=script');
+  const written = captionsIn(tab) ?? [];
+  await removeCommand(tab.controller, tab.state.commands.length - 1);
+  expect(editableCaptionsOf(tab.state).map(({ caption }) => caption)).toEqual(written.slice(0, -1));
+  await editStoryText(tab, (texts) => ok({ ...texts, title: 'Mine' }));
+  expect(captionsIn(tab)).toEqual(written.slice(0, -1));
+  expect(tab.state.toasts.map(({ text }) => text)).toEqual(['That also removed a caption.']);
 });
 
 test('a caption whose event never comes is named', async () => {

@@ -52,7 +52,7 @@ test.each(['#/one-write?t=0.2s', '#/design/rawkv-cdc/1?look=story&t=0.2s'])(
     }
     for (const again of [tab.address.href, await tab.link()])
       expect(nonDefaultDisplayChoices((await openTab(again)).state)).toEqual(OTHER_CHOICES);
-    expect(tab.earlier).toEqual([]);
+    expect(tab.browser.earlier).toEqual([]);
   },
 );
 
@@ -70,7 +70,9 @@ test('another story starts without them, and Back returns to them', async () => 
   await tab.address.remember();
   await tab.opener.openStory('one-write');
   expect(tab.state).toMatchObject(DEFAULT_DISPLAY_CHOICES);
-  expect(nonDefaultDisplayChoices((await openTab(tab.earlier.at(-1) ?? '')).state)).toEqual(OTHER_CHOICES);
+  expect(nonDefaultDisplayChoices((await openTab(tab.browser.earlier.at(-1) ?? '')).state)).toEqual(
+    OTHER_CHOICES,
+  );
 });
 
 test('a changefeed or a Region that the run lacks gives way to the default', async () => {

@@ -45,7 +45,7 @@ test.each<[string, object]>([
   ['#/design/rawkv-cdc/3?stop=2', { screen: { kind: 'path', step: 3 }, ...atStop(1) }],
   ['#/design/rawkv-cdc/3?tool=log', { screen: { kind: 'path' }, lesson: { isOpen: false }, tool: 'log' }],
 ])('%s opens as %j', async (link, expected) => {
-  const { state, address, earlier } = await openTab(link);
+  const { state, address, browser } = await openTab(link);
   expect(state).toMatchObject({
     screen: { kind: 'run' },
     banner: '',
@@ -53,7 +53,7 @@ test.each<[string, object]>([
     opening: null,
     ...expected,
   });
-  expect([new URL(address.href).hash, earlier]).toEqual([link, []]);
+  expect([new URL(address.href).hash, browser.earlier]).toEqual([link, []]);
 });
 
 test('an address alone tells its first screen and its release', async () => {
@@ -85,18 +85,17 @@ test.each([
 ])('a script that loads %s gets %j', async (link, expected) => {
   const tab = await openTab('#/hlc-split');
   await tab.opener.openForScript(valueOf(await runToOpenFromUrl(link)));
-  expect([tab.state, tab.earlier]).toMatchObject([expected, []]);
+  expect([tab.state, tab.browser.earlier]).toMatchObject([expected, []]);
   expect(tab.address.href).toContain(link.split('?')[0]);
 });
 
 test('a story keeps its short address until it is touched, and then a reload keeps the clicks, the moment and the tool', async () => {
   const tab = await openTab('#/hlc-split');
   await tab.frame();
+  expect(await tab.addressAtRest()).toMatch(/#\/hlc-split$/);
   tab.controller.pause();
   await tab.controller.seek(500_000);
-  // A moment is written into the address only after 250 ms.
-  await new Promise((resolve) => setTimeout(resolve, 300));
-  expect(tab.address.href).toMatch(/#\/hlc-split$/);
+  expect(await tab.addressAtRest()).toContain('t=0.5s');
   showTool(tab.controller, 'log');
   await expect.poll(() => tab.address.href, SOON).toContain('tool=log');
   await applyClickedAction(tab.controller, PUT);
@@ -108,7 +107,7 @@ test('a story keeps its short address until it is touched, and then a reload kee
     cursor: 700_000,
     tool: 'log',
   });
-  expect(tab.earlier).toEqual([]);
+  expect(tab.browser.earlier).toEqual([]);
 });
 
 test.each<[string, (tab: TestTab) => unknown, entries: number]>([
@@ -121,7 +120,7 @@ test.each<[string, (tab: TestTab) => unknown, entries: number]>([
   const tab = await openTab('#/hlc-split?t=0.1s');
   await go(tab);
   await expect.poll(() => tab.address.href, SOON).toContain(part);
-  expect(tab.earlier).toHaveLength(entries);
+  expect(tab.browser.earlier).toHaveLength(entries);
 });
 
 test('a lesson plays to its next stop, and its address follows', async () => {
@@ -145,10 +144,10 @@ test('a lesson plays to its next stop, and its address follows', async () => {
 test('leaving Explain early returns to the visitor’s run', async () => {
   const tab = await openTab('#/a-store-dies?t=0.3s&tool=log&whole=true');
   await applyClickedAction(tab.controller, PUT);
-  const { commands, versions } = tab.state;
+  const { commands, history } = tab.state;
   await tab.opener.explainScreen();
   expect(tab.state).toMatchObject({ ...atStop(0), tool: null, showsWholeRun: false });
   tab.state.lesson?.returnToRun?.();
   await vi.waitUntil(() => tab.state.tool === 'log', { interval: 5, timeout: 30_000 });
-  expect(tab.state).toMatchObject({ commands, versions, lesson: null, cursor: 300_000, showsWholeRun: true });
+  expect(tab.state).toMatchObject({ commands, history, lesson: null, cursor: 300_000, showsWholeRun: true });
 });

@@ -1,138 +1,169 @@
 import { expect, test } from 'vitest';
-import { ok } from '../../src/base/result.ts';
+import { isDeepEqual } from '../../src/base/deep-equal.ts';
 import { Rng } from '../../src/base/rng.ts';
 import { pick } from '../../src/hunt/random-draws.ts';
-import { DISPLAY_CHOICE_KEYS, nonDefaultDisplayChoices } from '../../src/scenario/link/display-choices.ts';
-import { withRuleSwitched } from '../../src/scenario/rules/index.ts';
-import { removeCaptions, editStoryText, undoCaptionRemoval } from '../../src/ui/script/edit-story-text.ts';
-import { applyClickedAction } from '../../src/ui/state/apply-click.ts';
-import { insertCaption } from '../../src/ui/state/authoring.ts';
-import { undo } from '../../src/ui/state/command-edits.ts';
-import { goToLessonStop } from '../../src/ui/state/lesson-moves.ts';
+import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
+import { omitDefaults } from '../../src/scenario/document/omit-defaults.ts';
+import { nonDefaultDisplayChoices } from '../../src/scenario/link/display-choices.ts';
 import {
+  exitLessonToFullView,
   lessonIfOpen,
   isUserActingInLesson,
-  isRunUnchanged,
-  exitLessonToFullView,
-  timedLessonStopsOf,
   lessonStopForText,
 } from '../../src/ui/state/lesson.ts';
-import { userCommandIndexesOf } from '../../src/ui/state/original.ts';
-import { rerun } from '../../src/ui/state/rerun.ts';
-import { showTool } from '../../src/ui/state/tools.ts';
-import { pressLessonSwitch } from '../../src/ui/state/lesson-exercise.ts';
 import { TEST_ALL } from '../matrix.ts';
-import { OTHER_CHOICES } from './other-choices.ts';
 import { openTab, type TestTab } from './tab.ts';
+import { actsOnScreenOf, type Intent } from './visitor.ts';
 
-/** A visitor acts at random. After each act, a copied link must open what the visitor has. */
+/**
+ * A visitor acts at random, and a plain model follows: a list of documents with an index, for each entry of the browser's history. After each
+ * step the engine must have the model's document, and the address, the link and the exports must open to what the screen shows.
+ */
 
-type Act = (tab: TestTab, rng: Rng) => unknown;
-
-async function reachStop(tab: TestTab, index: number): Promise<void> {
-  await goToLessonStop(tab.controller, index);
-  const { lesson, cursor } = tab.state;
-  if (lesson === null) return;
-  const stops = timedLessonStopsOf(lesson);
-  expect(lesson).toMatchObject({ isOpen: true, move: null, index: Math.min(index, stops.length - 1) });
-  expect([cursor, isRunUnchanged(lesson.run, tab.state)]).toEqual([stops[lesson.index]?.at, true]);
+interface Model {
+  readonly documents: readonly ScenarioDoc[];
+  readonly index: number;
 }
 
-/** These controls are only on the whole page. */
-const outside =
-  (act: Act): Act =>
-  (tab, rng) => {
-    exitLessonToFullView(tab.store);
-    return act(tab, rng);
-  };
-
-const ACTS: Readonly<Record<string, Act>> = {
-  stop: (tab, rng) => reachStop(tab, rng.below(tab.state.lesson?.stops.length || 1)),
-  async 'overtaken stop'(tab) {
-    void goToLessonStop(tab.controller, 0);
-    await reachStop(tab, 1);
-  },
-  async press(tab, rng) {
-    const stops = tab.state.lesson?.stops ?? [];
-    const index = stops.findIndex(({ switches }) => switches !== undefined);
-    if (index < 0) return;
-    if (!isUserActingInLesson(tab.state)) await reachStop(tab, index);
-    await pressLessonSwitch(tab.controller, pick(stops[index]?.switches ?? [], rng));
-    await tab.frame();
-    expect(lessonIfOpen(tab.state)).toMatchObject({ index });
-  },
-  seek: ({ controller }, rng) => controller.seek(1 + rng.below(2_000_000)),
-  click: ({ controller }, rng) =>
-    applyClickedAction(controller, { do: 'put', key: 'z', value: `${rng.below(1_000)}` }),
-  undo: ({ controller }) => undo(controller),
-  tool: ({ controller }, rng) =>
-    showTool(controller, rng.chance(1, 3) ? null : pick(['log', 'script'] as const, rng)),
-  select: outside(({ controller }, rng) => controller.select(pick(['region:1', 'store:2'], rng))),
-  choose: outside(({ store }, rng) => {
-    const key = pick(DISPLAY_CHOICE_KEYS, rng);
-    store.setState({ [key]: OTHER_CHOICES[key] });
-  }),
-  rule: outside(({ controller }, rng) =>
-    rerun(controller, ({ rules }) => ({ rules: withRuleSwitched(rules, 'R-PREVOTE', rng.chance(1, 2)) })),
-  ),
-  title: outside((tab, rng) =>
-    editStoryText(tab, (telling) => ok({ ...telling, title: `第 ${rng.below(1_000)} 课` })),
-  ),
-  caption: outside((tab, rng) => {
-    const { cursor: at, marks } = tab.state;
-    const on = rng.chance(2, 3)
-      ? { at: Math.floor(at) }
-      : ({ kind: 'raft.committed', nth: 1 + rng.below(3) } as const);
-    return editStoryText(tab, (telling) =>
-      ok({ ...telling, beats: insertCaption(telling.beats, { caption: 'Look.', on }, at, marks) }),
-    );
-  }),
-  remove: outside((tab, rng) => removeCaptions(tab, () => rng.chance(1, 2))),
-  'undo removal': outside(undoCaptionRemoval),
-};
-
+/** Returns what a link carries of the page. The document comes from the engine, which knows nothing of the history. */
 async function seenIn({ state, engine }: TestTab) {
-  const { cursor, frame, selection, tool, differsFrom } = state;
-  // A Your turn that was played is shared as its run, on the whole page.
+  const { screen, cursor, frame, selection, tool, differsFrom, commands, original } = state;
+  if (screen.kind === 'layouts' || screen.kind === 'hunt') return { screen: screen.kind };
+  // A "Your turn" exercise that was played is shared as its run, on the whole page.
   const lesson = isUserActingInLesson(state) ? null : lessonIfOpen(state);
   return {
     ...{
-      document: await engine.document(),
-      at: Math.round(cursor),
-      fingerprint: frame?.fingerprint,
-      differsFrom,
+      screen: screen.kind === 'builder' ? 'builder' : 'run',
+      document: omitDefaults(await engine.document()),
     },
-    ...{
-      selection,
-      tool,
-      ...nonDefaultDisplayChoices(state),
-      ...userCommandIndexesOf(state),
-      stop: lesson && lessonStopForText(lesson)?.id,
-    },
+    ...{ at: Math.round(cursor), fingerprint: frame?.fingerprint, differsFrom, selection, tool },
+    ...nonDefaultDisplayChoices(state),
+    clicks: commands.filter(
+      (command) => !(original?.script ?? original?.commands)?.some((each) => isDeepEqual(each, command)),
+    ),
+    stop: lesson && lessonStopForText(lesson)?.id,
   };
+}
+
+/** Returns what the visitor expects back from a reload, Back or Forward. */
+async function leftIn(tab: TestTab) {
+  const { screen, lesson, playing } = tab.state;
+  const wayBack = lesson && { run: omitDefaults(lesson.run), index: lesson.index, isOpen: lesson.isOpen };
+  return { ...(await seenIn(tab)), kind: screen.kind, wayBack, playing };
+}
+
+/** Checks that the page says so if a command or caption has gone that the act was not asked to take. */
+function expectLossesTold(
+  { state }: TestTab,
+  before: ScenarioDoc,
+  after: ScenarioDoc,
+  { takes = [] }: Intent,
+  why: string,
+) {
+  if (takes === 'anything') return;
+  const lacks = (all: readonly unknown[]) => (one: unknown) => !all.some((each) => isDeepEqual(each, one));
+  const gone = [
+    ...before.commands.filter((each) => each.do !== 'continueRun').filter(lacks(after.commands)),
+    ...before.beats.filter(({ id }) => !after.beats.some((each) => each.id === id)),
+  ].filter(lacks(takes));
+  if (gone.length > 0) expect(state.toasts.at(-1)?.text ?? '', why).toMatch(/^That also /);
+}
+
+async function expectExportsShow(tab: TestTab, why: string): Promise<void> {
+  const [seen, link] = [await seenIn(tab), await tab.link()];
+  expect(await seenIn(await openTab(link)), `${why}: ${link}`).toEqual(seen);
+  const address = await tab.addressAtRest();
+  // A story that only plays keeps its short address.
+  if (!address.endsWith(link) && (address.includes('r=') || !tab.state.playing))
+    expect(await seenIn(await openTab(address)), `${why}: ${address}`).toEqual(seen);
+  expect(await tab.savedFile(), why).toEqual('document' in seen ? seen.document : null);
 }
 
 const STARTS = ['#/design/rawkv-cdc/3', '#/h5-merge-without-flush?look=lesson', '#/one-write?t=0.5s'];
 const SEEDS = Array.from({ length: TEST_ALL ? 12 : 1 }, (_, i) => i + 1);
-const ACTS_PER_WALK = 14;
+const STEPS_PER_WALK = 24;
+const MOVES = ['undo', 'undo', 'undo', 'redo', 'redo', 'reload', 'back', 'forward'] as const;
+
+class Walk {
+  readonly steps: string[] = [];
+  /** The model and the screen with which the visitor left each entry of the browser's history. */
+  private readonly left = new Map<number, { model: Model; screen: Awaited<ReturnType<typeof leftIn>> }>();
+
+  constructor(
+    public tab: TestTab,
+    private model: Model,
+    private readonly rng: Rng,
+  ) {}
+
+  get why(): string {
+    return `after ${this.steps.join(', ')}`;
+  }
+
+  async step(): Promise<void> {
+    const { tab, rng } = this;
+    this.left.set(tab.browser.index, { model: this.model, screen: await leftIn(tab) });
+    const acts = actsOnScreenOf(tab);
+    const move = this.steps.length > 2 && rng.chance(2, 5) ? pick(MOVES, rng) : null;
+    const name = move ?? (this.steps.length < 2 && 'press' in acts ? 'press' : pick(Object.keys(acts), rng));
+    this.steps.push(name);
+    if (move === 'undo' || move === 'redo') await this.moveInHistory(move);
+    else if (move === null) await this.act(acts[name]);
+    else await this.navigate(move);
+    await this.tab.settled();
+    const expected = this.model.documents[this.model.index];
+    expect(omitDefaults(await this.tab.engine.document()), this.why).toEqual(
+      expected && omitDefaults(expected),
+    );
+  }
+
+  private async act(act: ReturnType<typeof actsOnScreenOf>[string] | undefined): Promise<void> {
+    const { tab, model } = this;
+    const before = await tab.engine.document();
+    const intent = await act?.(tab, this.rng, before);
+    // A click or a playing run may be left at once, so only most steps pause.
+    if (this.rng.chance(2, 3) || lessonIfOpen(tab.state) !== null) tab.controller.pause();
+    await tab.settled();
+    const after = await tab.engine.document();
+    if (intent === undefined || isDeepEqual(before, after)) return;
+    this.model = { documents: [...model.documents.slice(0, model.index + 1), after], index: model.index + 1 };
+    expectLossesTold(tab, before, after, intent, this.why);
+  }
+
+  private async moveInHistory(move: 'undo' | 'redo'): Promise<void> {
+    const { tab, model } = this;
+    if (!['run', 'path', 'builder'].includes(tab.state.screen.kind)) return;
+    exitLessonToFullView(tab.store);
+    const index = model.index + (move === 'undo' ? -1 : 1);
+    expect((await tab[move]()).ok, this.why).toBe(index in model.documents);
+    if (index in model.documents) this.model = { ...model, index };
+  }
+
+  private async navigate(move: 'reload' | 'back' | 'forward'): Promise<void> {
+    const { browser } = this.tab;
+    const by = move === 'back' ? -1 : 1;
+    if (move === 'reload') {
+      this.tab.unload();
+      this.tab = await openTab(browser);
+    } else if (browser.index + by in browser.entries) await this.tab.go(by);
+    await this.tab.settled();
+    const left = this.left.get(browser.index);
+    expect(await leftIn(this.tab), this.why).toEqual(left?.screen);
+    this.model = left?.model ?? this.model;
+  }
+}
 
 test.each(STARTS.flatMap((start) => SEEDS.map((seed) => [start, seed] as const)))(
-  'from %s, on seed %i, each link opens what its sender has',
+  'from %s, on seed %i, nothing is lost, and every export is what the screen shows',
   async (start, seed) => {
-    const rng = Rng.fromSeed(seed).fork(start);
-    let tab = await openTab(start);
-    const done: string[] = [];
-    while (done.length < ACTS_PER_WALK) {
-      const name = done.length === 0 ? 'press' : pick(Object.keys(ACTS), rng);
-      done.push(name);
-      await ACTS[name]?.(tab, rng);
-      tab.controller.pause();
-      await tab.controller.idle();
-      const link = await tab.link();
-      const recipient = await openTab(link);
-      expect(await seenIn(recipient), `after ${done.join(', ')}: ${link}`).toEqual(await seenIn(tab));
-      // The recipient may be the next sender.
-      if (rng.chance(1, 5)) tab = recipient;
+    const tab = await openTab(start);
+    const walk = new Walk(
+      tab,
+      { documents: [await tab.engine.document()], index: 0 },
+      Rng.fromSeed(seed).fork(start),
+    );
+    while (walk.steps.length < STEPS_PER_WALK) {
+      await walk.step();
+      await expectExportsShow(walk.tab, walk.why);
     }
   },
 );

@@ -9,6 +9,7 @@ import { runConsoleExample } from '../../src/ui/panels/console-example.ts';
 import { compareRuns } from '../../src/ui/state/comparison.ts';
 import { readGolden } from '../goldens.ts';
 import { oneOfEach, partOf } from '../matrix.ts';
+import { applyActionKeepingScript } from '../../src/ui/state/apply-click.ts';
 import { openTab, type TestTab, valueOf } from '../page/tab.ts';
 import { startEngine } from './broken.ts';
 
@@ -100,7 +101,7 @@ describe('the example of Console', () => {
 
   test('says why it cannot run without a client', async () => {
     const tab = await openConsole('first-light', '1s');
-    valueOf(await tab.controller.actText('kill process=client-1'));
+    valueOf(await applyActionKeepingScript(tab.controller, { do: 'kill', process: 'client-1' }));
     expect(await answersIn(tab)).toEqual([]);
     expect(tab.state.toasts.at(-1)?.text).toContain('not possible now');
   });

@@ -321,6 +321,8 @@ function readShown(name: string, value: string): Partial<Viewpoint> | null {
   )
     return { brokenRule: value };
   if (name === 'vary' || name === 'point') return { [name]: withoutSecretsInText(value) };
+  const time = name === 'upto' ? parseDuration(value) : null;
+  if (time !== null && time > 0 && time <= LIMITS.untilUs) return { comparedUntil: time };
   if (name === 'edit' || name === 'hunt') return { opens: name };
   if (name === 'clicks' && /^\d{1,6}(-\d{1,6})*$/.test(value))
     return { clicks: value.split('-').map(Number) };
@@ -332,6 +334,7 @@ export function viewpointParams(viewpoint: Viewpoint): string[] {
     ...(viewpoint.at === null ? [] : [`t=${formatSeconds(viewpoint.at)}`]),
     ...(viewpoint.selection === null ? [] : [`sel=${viewpoint.selection}`]),
     ...(viewpoint.versus === undefined ? [] : [`vs=${escapeParam(withoutSecretsInText(viewpoint.versus))}`]),
+    ...(viewpoint.comparedUntil === undefined ? [] : [`upto=${formatSeconds(viewpoint.comparedUntil)}`]),
     ...(viewpoint.look === undefined ? [] : [`look=${viewpoint.look}`]),
     ...(viewpoint.tool === undefined ? [] : [`tool=${viewpoint.tool}`]),
     ...(viewpoint.stop === undefined ? [] : [`stop=${viewpoint.stop}`]),

@@ -42,6 +42,8 @@ export interface Viewpoint extends PartialDisplayChoices {
   readonly selection: EntityRef | null;
   /** The changes of a variant that the run is compared with, such as `--off R-SORT`; absent if nothing is compared. */
   readonly versus?: string;
+  /** The time up to which the run and its variant are compared. */
+  readonly comparedUntil?: SimTime;
   /** The trade-off that the chart shows: flags of `raftide vary`, or '' for the scenario's predefined one. */
   readonly vary?: string;
   /** The point of the trade-off chart whose run is shown, such as `own:5ms`. */

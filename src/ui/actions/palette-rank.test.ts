@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { paletteMatchScore } from './palette-rank.ts';
+import { paletteMatchScore, rankPaletteRows } from './palette-rank.ts';
+import type { CommandPaletteRow } from './palette-rows.ts';
 
 const LOSSY =
   'Lose messages on the link zone 1 – Recovery site\tfault id=lossy-az-1-dr fault=lossy-link\tlinks';
@@ -24,5 +25,38 @@ describe('rank', () => {
 
   it('fits everything as long as nothing is typed', () => {
     expect(paletteMatchScore(LOSSY, ' ')).toBe(1);
+  });
+});
+
+describe('the row that Enter takes', () => {
+  const row = (words: string, hint: string, more: Partial<CommandPaletteRow> = {}): CommandPaletteRow => ({
+    ...{ words, hint, group: 'processes', impossible: '', run: () => undefined },
+    ...more,
+  });
+  const already = { impossible: 'That would change nothing.', isRedundant: true };
+  const ROWS = [
+    row('Restart store 1', 'restart process=store-1', already),
+    row('Restart store 12', 'restart process=store-12'),
+    row('Restart capture A', 'restart process=capture-1', already),
+    row('Restart capture B', 'restart process=capture-2'),
+    row('Move the leader of Region 1 to store 2', 'transferLeader region=1 store=2'),
+    row('Undo', 'Ctrl Z', { impossible: 'There is nothing to undo.' }),
+    row('Undo after a disaster', 'dr-undo', { group: 'stories' }),
+  ];
+
+  it.each([
+    ['restart store 1', ['Restart store 1']],
+    ['restart store 3', []],
+    ['restart capture a', ['Restart capture A']],
+    ['restart capture 2', ['Restart capture B']],
+    ['move leader 2 to store 1', []],
+    ['restart c', ['Restart capture B', 'Restart capture A']],
+    ['undo', ['Undo', 'Undo after a disaster']],
+  ])('for “%s” is the first of %j', (text, expected) => {
+    expect(rankPaletteRows(ROWS, text, ['dr-undo']).map(({ words }) => words)).toEqual(expected);
+  });
+
+  it('is never an action that would change nothing, until that is searched for', () => {
+    expect(rankPaletteRows(ROWS, '', []).filter(({ isRedundant }) => isRedundant)).toEqual([]);
   });
 });

@@ -1,16 +1,60 @@
+import { type CommandPaletteRow, searchTextOfPaletteRow } from './palette-rows.ts';
+
+const wordsOf = (text: string): string[] =>
+  text.match(/\d+|\p{Script=Han}|[^\s\d\p{P}\p{S}\p{Script=Han}]+/gu) ?? [];
+
+/** A number or a single letter names a target, such as store 1 or capture A. */
+const isTarget = (word: string): boolean => /^(\d+|[a-z])$/.test(word);
+
 /**
- * Scores a palette row against the search text, from 0 (no match) to 1 (best). `value` is the row's label, then a tab and extra search
- * terms.
+ * Scores a palette row against the search text, from 0 (no match) to 1 (best). `value` is the row's label, its hint and its extra search
+ * terms, with a tab between them.
  */
 export function paletteMatchScore(value: string, sought: string): number {
   const text = value.toLowerCase();
   const wanted = sought.trim().toLowerCase();
-  if (text.startsWith(wanted)) return 1;
-  const [words = ''] = text.split('\t');
-  if (` ${words}`.includes(` ${wanted}`)) return 0.9;
-  if (words.includes(wanted)) return 0.8;
+  const [label = '', hint = ''] = text.split('\t');
+  if (wanted === '' || label === wanted) return 1;
+  const typed = wordsOf(wanted);
+  // A single letter at the end may also be the start of the label's next word, which is still being typed.
+  const isUnfinished = /[a-z]$/.test(wanted) && ` ${label}`.includes(` ${wanted}`);
+  const targets = typed.slice(0, isUnfinished ? -1 : undefined).filter(isTarget);
+  if (![label, hint].some((each) => hasInOrder(wordsOf(each), targets))) return 0;
+  if (label.startsWith(wanted)) return 0.95;
+  if (` ${label}`.includes(` ${wanted}`)) return 0.9;
+  if (label.includes(wanted)) return 0.8;
   // Match the search terms in any order, and also in the extra terms after the label. Scattered letters do not match.
   const parts = wanted.split(/\s+/);
-  if (parts.every((part) => words.includes(part))) return 0.6;
+  if (parts.every((part) => label.includes(part))) return 0.6;
   return parts.every((part) => text.includes(part)) ? 0.4 : 0;
+}
+
+function hasInOrder(words: readonly string[], wanted: readonly string[]): boolean {
+  return words.reduce((found, word) => (word === wanted[found] ? found + 1 : found), 0) === wanted.length;
+}
+
+/**
+ * Returns the rows that match the search text, best first, so that Enter takes the row that was meant. `stories` are the ids that the
+ * library's search has found, best first. They come last, and not at all for an action with a target: Enter must not open a story in its place.
+ */
+export function rankPaletteRows(
+  rows: readonly CommandPaletteRow[],
+  sought: string,
+  stories: readonly string[],
+): CommandPaletteRow[] {
+  const [commands, library] = [
+    rows.filter(({ group }) => group !== 'stories'),
+    rows.filter(({ group }) => group === 'stories'),
+  ];
+  if (sought.trim() === '')
+    return [...commands.filter(({ isRedundant }) => isRedundant !== true), ...library];
+  const ranked = commands
+    .map((row) => ({ row, score: paletteMatchScore(searchTextOfPaletteRow(row), sought) }))
+    .filter(({ score }) => score > 0)
+    .sort((a, b) => b.score - a.score || Number(a.row.impossible !== '') - Number(b.row.impossible !== ''))
+    .map(({ row }) => row);
+  const [verb, ...rest] = wordsOf(sought.toLowerCase());
+  const isAction =
+    rest.some(isTarget) && commands.some(({ words }) => wordsOf(words.toLowerCase())[0] === verb);
+  return [...ranked, ...(isAction ? [] : stories.flatMap((id) => library.filter(({ hint }) => hint === id)))];
 }

@@ -22,6 +22,8 @@ export interface CommandPaletteRow {
   /** Extra search terms that match this row. */
   readonly searchWords?: string;
   readonly impossible: string;
+  /** True for an action that would change nothing. It is listed only when it is searched for, to say so. */
+  readonly isRedundant?: boolean;
   readonly group: keyof Strings['palette']['groups'];
   readonly offer?: OfferedMenuAction;
   readonly run: () => void;

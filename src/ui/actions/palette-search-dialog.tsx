@@ -1,11 +1,13 @@
 import { Command } from 'cmdk';
 import { useMemo, useState } from 'react';
+import { flushSync } from 'react-dom';
+import type { Action } from '../../model/command.ts';
 import { localizedStorySearch } from '../base/story-search.ts';
 import { say } from '../strings/index.ts';
 import { type CommandPaletteRow, mergeRepeatedRows, searchTextOfPaletteRow } from './palette-rows.ts';
 import { parseTypedAction } from './form/field-texts.ts';
 import { useCheckedOfferedActions } from './check-offered-actions.ts';
-import { paletteMatchScore } from './palette-rank.ts';
+import { rankPaletteRows } from './palette-rank.ts';
 
 /** The value of the palette row that runs the typed text. When shown it is the only row, so Enter runs what is highlighted. */
 const TYPED = 'typed';
@@ -13,7 +15,8 @@ const TYPED = 'typed';
 interface Props {
   readonly choices: readonly CommandPaletteRow[];
   readonly placeholder: string;
-  readonly onTyped: (text: string) => void;
+  /** Takes an action that was typed as text; null where no action can be taken. */
+  readonly onTyped: ((action: Action) => void) | null;
   readonly onClose: () => void;
 }
 
@@ -29,20 +32,34 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
   const typed = parseTypedAction(text);
   // A name alone, such as `scan`, searches the list. With a space behind it, it is that action with its defaults.
   const looksTyped = /^[a-zA-Z]+ +[a-zA-Z]+=/.test(text.trim()) || (typed.ok && text.endsWith(' '));
-  const filter = useFilter(entries, text);
-  // List stories last, so that Enter runs a command with the typed name rather than a story whose description contains that word.
-  const groups = (Object.keys(say.palette.groups) as CommandPaletteRow['group'][]).toSorted(
-    (a, b) => Number(a === 'stories') - Number(b === 'stories'),
+  const [search] = useState(localizedStorySearch);
+  // Offer only stories that match the whole search text.
+  const stories = useMemo(
+    () => search(text).flatMap(({ id, isPartial }) => (isPartial ? [] : id)),
+    [search, text],
   );
+  const rows = rankPaletteRows(actions, text, stories);
+  const isSearch = text.trim() !== '';
+  const order = isSearch
+    ? rows.map(({ group }) => group)
+    : (Object.keys(say.palette.groups) as CommandPaletteRow['group'][]);
+  const groups = [...new Set(order)].sort((a, b) => Number(a === 'stories') - Number(b === 'stories'));
+  const [opener] = useState(() => document.activeElement);
+  // The dialog has no trigger of its own to which the focus could return. A row that opens something else moves the focus afterwards.
+  const close = () => {
+    flushSync(onClose);
+    if (opener instanceof HTMLElement) opener.focus();
+  };
+  const problem = onTyped === null ? say.palette.noRun : typed.ok || typed.error;
 
   return (
     <Command.Dialog
       open
       onOpenChange={(open) => {
-        if (!open) onClose();
+        if (!open) close();
       }}
       label={say.palette.title}
-      filter={filter}
+      shouldFilter={false}
       overlayClassName="fixed inset-0 z-40 bg-black/35"
       contentClassName="fixed top-[12vh] left-1/2 z-50 w-[calc(100vw-24px)] max-w-[620px] -translate-x-1/2 overflow-hidden rounded-2xl border border-line bg-panel shadow-float"
       loop
@@ -55,15 +72,19 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
       />
       <Command.List className="max-h-[52vh] overflow-y-auto p-[6px]">
         {looksTyped ? (
-          <Command.Item value={TYPED} className="menu-item" onSelect={() => typed.ok && onTyped(text.trim())}>
+          <Command.Item
+            value={TYPED}
+            className="menu-item"
+            onSelect={() => typed.ok && onTyped?.(typed.value)}
+          >
             {say.palette.run(text.trim())}
-            <span className="text-2xs text-ink-3">{typed.ok ? '' : typed.error}</span>
+            <span className="text-2xs text-ink-3">{problem}</span>
           </Command.Item>
         ) : (
           <Command.Empty className="px-3 py-4 text-xs text-ink-3">{say.palette.none}</Command.Empty>
         )}
         {(looksTyped ? [] : groups).map((group) => {
-          const own = actions.filter((action) => action.group === group);
+          const own = rows.filter((action) => action.group === group);
           if (own.length === 0) return null;
           return (
             <Command.Group key={group} heading={say.palette.groups[group]} className="palette-group">
@@ -71,8 +92,10 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
                 <Command.Item
                   key={searchTextOfPaletteRow(action)}
                   value={searchTextOfPaletteRow(action)}
-                  disabled={action.impossible !== ''}
-                  onSelect={action.run}
+                  // The best match stays selected even if it is impossible, so that Enter does not take the next row in its place.
+                  disabled={action.impossible !== '' && !(isSearch && action === rows[0])}
+                  data-impossible={action.impossible !== '' || undefined}
+                  onSelect={() => action.impossible === '' && action.run()}
                   className="menu-item offer-item"
                   title={action.impossible}
                 >
@@ -100,22 +123,9 @@ function useVerdicts(choices: readonly CommandPaletteRow[]): readonly CommandPal
   const reasons = new Map(
     useCheckedOfferedActions(offers)?.map(({ impossible }, i) => [offers[i], impossible]),
   );
-  return choices.map((choice) => ({ ...choice, impossible: reasons.get(choice.offer) ?? choice.impossible }));
-}
-
-/** Returns the palette's ranking function: stories are ranked by the library's search, and other rows by their text. */
-function useFilter(choices: readonly CommandPaletteRow[], text: string): typeof paletteMatchScore {
-  const [search] = useState(localizedStorySearch);
-  return useMemo(() => {
-    // Offer only stories that match the whole search text. Otherwise Enter on a mistyped action would open a story that contains one of its
-    // words.
-    const found = search(text).filter(({ isPartial }) => !isPartial);
-    const scores = new Map<string, number>(found.map(({ id }, place) => [id, 1 / (place + 1)]));
-    const stories = choices.filter(({ group }) => group === 'stories');
-    const ofStory = new Map(
-      stories.map((story) => [searchTextOfPaletteRow(story), scores.get(story.hint) ?? 0]),
-    );
-    return (value, sought) =>
-      value === TYPED ? 1 : (ofStory.get(value) ?? paletteMatchScore(value, sought));
-  }, [choices, search, text]);
+  return choices.map((choice) =>
+    choice.isRedundant === true
+      ? choice
+      : { ...choice, impossible: reasons.get(choice.offer) ?? choice.impossible },
+  );
 }

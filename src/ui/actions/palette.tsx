@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import type { Action } from '../../model/command.ts';
 import { type DraftAction, formatAction } from '../../scenario/actions/index.ts';
 import { TOOL_PANEL_IDS } from '../../scenario/link/viewpoint.ts';
 import { libraryList } from '../../scenario/library/index.ts';
@@ -12,9 +13,11 @@ import { resizeDock } from '../state/dock-height.ts';
 import { canOpenWaterfall, explainSlowestWrite, explainWorstLag } from '../state/open-waterfall.ts';
 import { huntFailuresInOpenScenario, openBuilder, openFailureHunt } from '../state/navigate.ts';
 import { RANDOM_SCENARIO_HUNT } from '../state/screen.ts';
-import { usePage } from '../state/context.ts';
+import { applyActionKeepingScript } from '../state/apply-click.ts';
+import { usePage, useUi } from '../state/context.ts';
 import { selectMessage } from '../state/messages.ts';
 import type { Page } from '../state/page.ts';
+import { canActOnScreen, isDocumentShown } from '../state/shown.ts';
 import { showTool, toggleDock } from '../state/tools.ts';
 import { THEME_CHOICES } from '../theme/theme.ts';
 import { LANGUAGES, say, translateStory } from '../strings/index.ts';
@@ -28,15 +31,16 @@ export function CommandPalette() {
   const page = usePage();
   const close = () => page.store.setState({ paletteOpen: false });
   const [choices] = useState(() => makeEntries(page, close));
-  const run = (text: string) => {
+  const hasRun = useUi(canActOnScreen);
+  const run = (action: Action) => {
     close();
-    void page.controller.actText(text);
+    void applyActionKeepingScript(page.controller, action);
   };
   return (
     <PaletteSearchDialog
       choices={choices}
       placeholder={say.palette.placeholder}
-      onTyped={run}
+      onTyped={hasRun ? run : null}
       onClose={close}
     />
   );
@@ -62,15 +66,8 @@ type MakeRow = (
   run: () => void,
 ) => CommandPaletteRow;
 
-/** Returns all rows of the palette, with the actions on the selected entity first. */
+/** Returns all rows of the palette. A screen that does not show the open run has none that act on it. */
 function makeEntries(page: Page, close: () => void): readonly CommandPaletteRow[] {
-  const { store, controller } = page;
-  const { frame, selection } = store.getState();
-  const take = (offer: OfferedMenuAction) => {
-    close();
-    runActionOrOpenForm(page, offer);
-  };
-  const ask = (action: DraftAction) => store.setState({ paletteOpen: false, asking: { action } });
   const plain: MakeRow = (group, words, hint, run) => ({
     words,
     hint,
@@ -81,14 +78,51 @@ function makeEntries(page: Page, close: () => void): readonly CommandPaletteRow[
       run();
     },
   });
-  const matters = (offer: OfferedMenuAction) => frame !== null && !isRedundantAction(offer, frame);
+  return [
+    ...(canActOnScreen(page.store.getState()) ? runRows(page, plain, close) : []),
+    ...historyRows(page, plain),
+    ...libraryList().map((story) =>
+      plain('stories', translateStory(story.id, story.title), story.id, () => page.openStory(story.id)),
+    ),
+    ...pageRows(page, plain),
+  ];
+}
+
+function historyRows({ store, controller }: Page, plain: MakeRow): CommandPaletteRow[] {
+  const state = store.getState();
+  const { past = [], future = [] } = (isDocumentShown(state) ? state.history : null) ?? {};
+  const words = say.timeline;
+  return [
+    {
+      ...plain('time', words.undo, 'Ctrl Z', () => void controller.undo()),
+      ...{ searchWords: 'undo', impossible: past.length === 0 ? words.nothingToUndo : '' },
+    },
+    {
+      ...plain('time', words.redo, 'Ctrl Shift Z', () => void controller.redo()),
+      ...{ searchWords: 'redo', impossible: future.length === 0 ? words.nothingToRedo : '' },
+    },
+  ];
+}
+
+/** Returns the rows that act on the open run or move through it, with the actions on the selected entity first. */
+function runRows(page: Page, plain: MakeRow, close: () => void): CommandPaletteRow[] {
+  const { store, controller } = page;
+  const { frame, selection } = store.getState();
+  const take = (offer: OfferedMenuAction) => {
+    close();
+    runActionOrOpenForm(page, offer);
+  };
+  const ask = (action: DraftAction) => store.setState({ paletteOpen: false, asking: { action } });
+  const rowOf = (offer: OfferedMenuAction): CommandPaletteRow => ({
+    ...paletteRowForAction(offer, take),
+    ...(frame !== null &&
+      isRedundantAction(offer, frame) && { isRedundant: true, impossible: say.palette.redundant }),
+  });
   const all = frame === null ? [] : allOfferedActions(frame);
   const own = frame === null || selection === null ? [] : offeredActionsFor(frame, selection, all);
   const others = all.filter((offer) => !own.includes(offer));
   return [
-    ...own
-      .filter(matters)
-      .map((offer): CommandPaletteRow => ({ ...paletteRowForAction(offer, take), group: 'selection' })),
+    ...own.map((offer): CommandPaletteRow => ({ ...rowOf(offer), group: 'selection' })),
     ...allActionButtonVerbs(store.getState()).map((verb) => ({
       ...plain(
         'verbs',
@@ -108,7 +142,7 @@ function makeEntries(page: Page, close: () => void): readonly CommandPaletteRow[
     plain('time', say.timeline.stepBack, ',', () => void controller.stepBack()),
     plain('time', say.timeline.toNewest, 'End', () => void controller.seek(store.getState().newest)),
     ...questionsOf(page).map(([words, run]) => plain('go', words, '', run)),
-    ...others.filter(matters).map((offer) => paletteRowForAction(offer, take)),
+    ...others.map(rowOf),
     ...(frame === null ? [] : paletteRowsForActionKinds(take, ask)),
     ...TOOL_PANEL_IDS.map((id) =>
       plain('go', say.palette.show(say.dock.tools[id]), TOOL_SHORTCUT_KEYS[id] ?? '', () =>
@@ -129,10 +163,6 @@ function makeEntries(page: Page, close: () => void): readonly CommandPaletteRow[
             controller.select(refTo.store(row.id)),
           ),
         )),
-    ...libraryList().map((story) =>
-      plain('stories', translateStory(story.id, story.title), story.id, () => page.openStory(story.id)),
-    ),
-    ...pageRows(page, plain),
   ];
 }
 
@@ -155,7 +185,7 @@ function pageRows(page: Page, plain: MakeRow): CommandPaletteRow[] {
     plain('page', say.author.title, 'E', () => showTool(controller, 'script')),
     plain('page', say.compare.open, 'V', () => showTool(controller, 'variant')),
     plain('page', say.header.inspect, 'pd-ctl', () => store.setState({ dialog: 'inspect' })),
-    plain('page', say.header.huntHere, say.header.hunt, () => void huntFailuresInOpenScenario(page)),
+    plain('page', say.header.huntHere, say.header.hunt, () => huntFailuresInOpenScenario(store)),
     plain('page', say.hunt.huntDrawn, say.header.hunt, () => openFailureHunt(store, RANDOM_SCENARIO_HUNT)),
     plain('page', say.fidelity.open, '', () => store.setState({ dialog: 'fidelity' })),
     plain('page', say.glossary.title, 'H', () => store.setState({ dialog: 'glossary' })),

@@ -24,16 +24,12 @@ function openBug({ screen, embed, scenario }: UiState): RealBug | null {
  */
 export function BackToRunButton({ rule }: { rule: RuleSpec | null }) {
   const { store } = usePage();
-  const { bug, scenario, commands, ruleLeft } = useUi((state) => ({
+  const { bug, document, ruleLeft } = useUi((state) => ({
     bug: openBug(state),
-    scenario: state.scenario,
-    commands: state.commands,
+    document: state.history?.present.document,
     ruleLeft: state.ruleLeft,
   }));
-  if (
-    bug !== null &&
-    (ruleLeft === rule?.id || isDeepEqual({ ...scenario, commands }, libraryDoc(bug.story)))
-  )
+  if (bug !== null && (ruleLeft === rule?.id || isDeepEqual(document, libraryDoc(bug.story))))
     return <PlayWithBugFixButton bug={bug} />;
   return (
     <button type="button" className="btn" onClick={() => showBrokenRule(store, null)} title="Esc">

@@ -9,6 +9,8 @@ import { tell } from '../strings/index.ts';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isScenarioForRule, withAndWithoutRule } from '../../scenario/rules/with-and-without.ts';
+import { ok } from '../../base/result.ts';
+import type { Page } from '../state/page.ts';
 import type { UiState } from '../state/store.ts';
 
 export type BrokenRuleLoadState =
@@ -31,44 +33,55 @@ export function currentScenarioIfForRule(
   return isScenarioForRule(rule, scenario) || [ruleLeft, hunted].includes(rule.id) ? scenario : null;
 }
 
-/**
- * Computes the runs with and without a safety rule. On the screen for breaking that rule, they start from the open run if that run concerns
- * the rule, and keep the user's actions. Otherwise they start from the rule's story. If `rule` is null, the rule is searched for in the
- * open run.
- */
+/** Returns the progress or the result of {@link computeBrokenRule}. */
 export function useBrokenRuleResult(rule: RuleSpec | null): BrokenRuleLoadState {
   const page = usePage();
   const [state, setState] = useState<BrokenRuleLoadState>({ share: 0 });
   useEffect(() => {
     const work = new AbortController();
-    const { signal } = work;
-    const compute = async () => {
-      const ui = page.store.getState();
-      // A lesson uses the unchanged story, because the user's commands may have removed the violation.
-      const isOpen =
-        rule === null || (currentScenarioIfForRule(ui, rule) !== null && ui.screen.kind === 'break');
-      const brokenAt = ui.marks.find(({ kind }) => kind === 'violation')?.at ?? null;
-      const scenario = isOpen
-        ? withHeadlessEndTime(await page.engine.document(), brokenAt)
-        : libraryDoc(rule.story);
-      if (scenario === null || signal.aborted) return;
-      const key = rule === null ? [scenario] : [rule.id, withAndWithoutRule(rule, scenario)];
-      if (last !== null && isDeepEqual(last.key, key)) return setState({ both: last.both });
-      const done = await runWithAndWithoutRule(
-        () => page.startSpareEngine(signal),
-        rule,
-        scenario,
-        (share) => {
-          if (!signal.aborted) setState({ share });
-        },
-      );
-      if (done.ok) last = { key, both: done.value };
-      if (!signal.aborted) setState(done.ok ? { both: done.value } : { error: tell(done.error) });
-    };
-    compute().catch(page.crashed);
+    computeBrokenRule(page, rule, work.signal, setState).catch(page.crashed);
     return () => work.abort();
   }, [page, rule]);
   return state;
+}
+
+/**
+ * Computes the runs with and without a safety rule. On the screen for breaking that rule, they start from the open run if that run concerns
+ * the rule, and keep the user's actions. Otherwise they start from the rule's story. If `rule` is null, the rule is searched for in the
+ * open run. The failing run is the one that Share exports, until `signal` is aborted.
+ */
+export async function computeBrokenRule(
+  page: Pick<Page, 'store' | 'startSpareEngine'>,
+  rule: RuleSpec | null,
+  signal: AbortSignal,
+  report: (state: BrokenRuleLoadState) => void,
+): Promise<void> {
+  const { store } = page;
+  const ui = store.getState();
+  // A lesson uses the unchanged story, because the user's commands may have removed the violation.
+  const isOpen = rule === null || (currentScenarioIfForRule(ui, rule) !== null && ui.screen.kind === 'break');
+  const brokenAt = ui.marks.find(({ kind }) => kind === 'violation')?.at ?? null;
+  const scenario = isOpen
+    ? ui.history && withHeadlessEndTime(ui.history.present.document, brokenAt)
+    : libraryDoc(rule.story);
+  if (scenario === null) return;
+  const key = rule === null ? [scenario] : [rule.id, withAndWithoutRule(rule, scenario)];
+  const progress = (share: number) => {
+    if (!signal.aborted) report({ share });
+  };
+  const done =
+    last !== null && isDeepEqual(last.key, key)
+      ? ok(last.both)
+      : await runWithAndWithoutRule(() => page.startSpareEngine(signal), rule, scenario, progress);
+  if (done.ok) last = { key, both: done.value };
+  if (signal.aborted) return;
+  if (!done.ok) return report({ error: tell(done.error) });
+  const both = done.value;
+  store.setState({
+    brokenRun: both && { document: both.scenario, at: Math.max(both.damage.at, both.receiptAt) },
+  });
+  signal.addEventListener('abort', () => store.setState({ brokenRun: null }));
+  report({ both });
 }
 
 /** Reports to `idle()` that everything on a rule's screen has been computed. */

@@ -4,7 +4,6 @@ import type { SimTime } from '../../model/time.ts';
 import { PaletteSearchDialog } from '../actions/palette-search-dialog.tsx';
 import { paletteRowForAction, paletteRowsForActionKinds } from '../actions/palette-rows.ts';
 import { ActionForm } from '../actions/form/action-form.tsx';
-import { parseTypedAction } from '../actions/form/field-texts.ts';
 import { formStrings } from '../actions/form/fields.ts';
 import { fetchActionRefusals } from '../actions/check-offered-actions.ts';
 import { isOneClickAction, type OfferedMenuAction, type ActionFormRequest } from '../offers/offer.ts';
@@ -18,7 +17,8 @@ export function AddActionSearch({ at, onClose }: { at: SimTime; onClose: () => v
   const page = usePage();
   const { session } = useBuilder();
   const [question, setQuestion] = useState<ActionFormRequest | null>(null);
-  const add = (action: Action) => session.edit({ do: 'addCommand', command: { at, ...action } });
+  const add = (action: Action, gesture?: object) =>
+    session.edit({ do: 'addCommand', command: { at, ...action } }, gesture);
   const submit = async (action: Action) => {
     const [refusal = null] = await fetchActionRefusals(page, [action]);
     if (refusal === null) add(action);
@@ -28,7 +28,8 @@ export function AddActionSearch({ at, onClose }: { at: SimTime; onClose: () => v
 
   const take = (offer: OfferedMenuAction) => {
     if (!isOneClickAction(offer)) return setQuestion(offer);
-    for (const action of [offer.action, ...(offer.also ?? [])]) add(action);
+    const gesture = {};
+    for (const action of [offer.action, ...(offer.also ?? [])]) add(action, gesture);
     onClose();
   };
   const { frame } = page.store.getState();
@@ -42,10 +43,7 @@ export function AddActionSearch({ at, onClose }: { at: SimTime; onClose: () => v
         ...paletteRowsForActionKinds(take, (action) => setQuestion({ action })),
       ]}
       placeholder={formStrings().search}
-      onTyped={(text) => {
-        const action = parseTypedAction(text);
-        if (action.ok) setQuestion({ action: action.value });
-      }}
+      onTyped={(action) => setQuestion({ action })}
       onClose={onClose}
     />
   );

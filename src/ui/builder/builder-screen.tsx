@@ -1,6 +1,5 @@
-import { Minus, Plus, Redo2, Undo2 } from 'lucide-react';
+import { Minus, Plus } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { tinykeys } from 'tinykeys';
 import { US_PER_S } from '../../model/time.ts';
 import { newScenario, presetScenario, PRESETS } from '../../scenario/builder/presets.ts';
 import { isPreset } from '../../scenario/layouts/presets.ts';
@@ -20,6 +19,7 @@ import { parseMarkup, stripMarkup } from '../narration/markup.ts';
 import { say, translateStory } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { RunBadge } from '../widgets/outcome-badge.tsx';
+import { UndoButtons } from '../widgets/undo-buttons.tsx';
 import { cssScaleUnitStyle, useDisplayMode, useWindowSize } from '../widgets/use-display-mode.ts';
 import { BuilderContext, useBuilder } from './context.ts';
 import { ChangefeedsCard } from './changefeeds-card.tsx';
@@ -38,31 +38,12 @@ const LAYOUT_MOMENT_US = 60 * US_PER_S;
 /** The screen that edits a scenario with form controls, starting from a new scenario or from the open run. */
 export function BuilderScreen({ from }: { from: BuilderStartingPoint }) {
   const page = usePage();
-  const [session] = useState(() => {
-    const { scenario, commands } = page.store.getState();
-    return new BuilderSession(
-      page,
-      scenario === null ? presetScenario('empty', say.builder.ownTitle) : { ...scenario, commands },
-    );
-  });
-  useEffect(() => {
-    if (from !== 'new') return;
-    session.startFrom(newScenario(say.builder.ownTitle));
-    // The screen is remounted when the language changes, and must then continue with the edited scenario instead of a new one.
-    page.store.setState({ screen: { kind: 'builder', from: 'open-run' } });
-  }, [page, session, from]);
+  const [session] = useState(() => new BuilderSession(page));
   useEffect(() => session.start(), [session]);
+  // Starting from a scenario also changes `from`, so a remount, as for another language, goes on with the edited scenario.
   useEffect(() => {
-    const outsideFields = (act: () => void) => (event: KeyboardEvent) => {
-      if (event.target instanceof Element && event.target.closest('[role=dialog]') !== null) return;
-      event.preventDefault();
-      act();
-    };
-    return tinykeys(window, {
-      '$mod+KeyZ': outsideFields(() => session.undo()),
-      '$mod+Shift+KeyZ': outsideFields(() => session.redo()),
-    });
-  }, [session]);
+    if (from === 'new') session.startFrom(newScenario(say.builder.ownTitle));
+  }, [session, from]);
   return (
     <BuilderContext.Provider value={session}>
       <Header />
@@ -88,7 +69,7 @@ function WhyButton() {
 
 function Header() {
   const page = usePage();
-  const { session, undo, redo } = useBuilder();
+  const { session } = useBuilder();
   const [showsJson, setShowsJson] = useState(false);
   // A narrow header has no room for the builder's tools, which then get a row of their own.
   const isWide = useWindowSize().w >= 1_000;
@@ -124,28 +105,7 @@ function Header() {
           </optgroup>
         ))}
       </select>
-      <button
-        type="button"
-        className="btn px-2"
-        aria-label={words.undo}
-        title={`${words.undo} (Ctrl Z)`}
-        aria-disabled={undo.length === 0}
-        onClick={() => session.undo()}
-      >
-        <Undo2 size={14} aria-hidden="true" />
-        {say.timeline.undo}
-      </button>
-      <button
-        type="button"
-        className="btn px-2"
-        aria-label={words.redoEdit}
-        title={`${words.redoEdit} (Ctrl Shift Z)`}
-        aria-disabled={redo.length === 0}
-        onClick={() => session.redo()}
-      >
-        <Redo2 size={14} aria-hidden="true" />
-        {say.timeline.redo}
-      </button>
+      <UndoButtons />
       <button
         type="button"
         className="btn max-sm:px-2"
@@ -154,11 +114,7 @@ function Header() {
       >
         {words.showJson}
       </button>
-      <button
-        type="button"
-        className="btn max-sm:px-2"
-        onClick={() => void session.settled().then(() => compareLayoutsWithOpenRun(page))}
-      >
+      <button type="button" className="btn max-sm:px-2" onClick={() => compareLayoutsWithOpenRun(page.store)}>
         {say.layouts.tryEveryFailure}
       </button>
       <WhyButton />
@@ -270,7 +226,7 @@ function Footer() {
       </span>
       <RunBadge />
       <span className="story-offers">
-        <button type="button" className="btn" onClick={whenRun(() => huntFailuresInOpenScenario(page))}>
+        <button type="button" className="btn" onClick={whenRun(() => huntFailuresInOpenScenario(page.store))}>
           {say.header.hunt}
         </button>
         <button

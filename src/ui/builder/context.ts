@@ -1,11 +1,18 @@
 import { createContext, useContext } from 'react';
 import { useStore } from 'zustand';
 import { must } from '../../base/assert.ts';
-import type { BuilderState, BuilderSession } from './session.ts';
+import { useUi } from '../state/context.ts';
+import { builderMomentOf } from '../state/screen.ts';
+import type { BuilderSession } from './session.ts';
 
 export const BuilderContext = createContext<BuilderSession | null>(null);
 
-export function useBuilder(): BuilderState & { readonly session: BuilderSession } {
+/** Returns the user's document, the moment that it is run to, and the figures of that run. */
+export function useBuilder() {
   const session = must(useContext(BuilderContext), 'the builder');
-  return { ...useStore(session.store), session };
+  const { scenario, moment } = useUi(({ history, screen }) => {
+    const { document } = must(history, 'an open run').present;
+    return { scenario: document, moment: builderMomentOf(screen, document) };
+  });
+  return { ...useStore(session.store), scenario, moment, session };
 }

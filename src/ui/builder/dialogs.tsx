@@ -2,9 +2,9 @@ import { US_PER_MS } from '../../model/time.ts';
 import { upstreamZones } from '../../scenario/builder/distances.ts';
 import { roundTripUs } from '../../scenario/document/distances.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
-import { omitDefaults } from '../../scenario/document/omit-defaults.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { saveFile } from '../base/file.ts';
+import { scenarioFileOf } from '../base/scenario-file.ts';
 import { say } from '../strings/index.ts';
 import { ModalDialog } from '../widgets/dialog.tsx';
 import { useBuilder } from './context.ts';
@@ -14,13 +14,19 @@ export function ZoneRoundTripsDialog({ onClose }: { onClose: () => void }) {
   const { scenario, session } = useBuilder();
   const zones = upstreamZones(scenario.cluster);
   const pairs = zones.flatMap((a, i) => zones.slice(i + 1).map((b) => [a, b] as const));
+  // A number is applied when its field is left, and a field that is removed gets no blur event.
+  const close = () => {
+    if (document.activeElement instanceof HTMLElement) document.activeElement.blur();
+    onClose();
+  };
   return (
-    <ModalDialog title={say.builder.distances} intro={say.builder.distancesIntro} onClose={onClose}>
+    <ModalDialog title={say.builder.distances} intro={say.builder.distancesIntro} onClose={close}>
       <div className="grid gap-x-8 gap-y-2 pt-1 sm:grid-cols-2">
         {pairs.map(([a, b]) => {
           const ms = roundTripUs(scenario, a.id, b.id) / US_PER_MS;
           const commit = (input: HTMLInputElement) => {
-            if (input.valueAsNumber !== ms)
+            if (!input.reportValidity()) input.valueAsNumber = ms;
+            else if (input.valueAsNumber !== ms)
               session.edit({
                 do: 'distance',
                 between: [a.id, b.id],
@@ -40,10 +46,8 @@ export function ZoneRoundTripsDialog({ onClose }: { onClose: () => void }) {
                 step="any"
                 defaultValue={ms}
                 className="field num w-[84px] invalid:border-bad"
-                onChange={({ target }) => target.validity.valid && commit(target)}
-                onBlur={({ target }) => {
-                  if (!target.reportValidity()) target.valueAsNumber = ms;
-                }}
+                onBlur={({ target }) => commit(target)}
+                onKeyDown={({ key, currentTarget }) => key === 'Enter' && commit(currentTarget)}
               />
               ms
             </label>
@@ -55,9 +59,7 @@ export function ZoneRoundTripsDialog({ onClose }: { onClose: () => void }) {
 }
 
 export function ScenarioJsonDialog({ onClose }: { onClose: () => void }) {
-  const { scenario } = useBuilder();
-  const file = `${scenario.id}.raftide.json`;
-  const json = `${JSON.stringify(omitDefaults(scenario), null, 2)}\n`;
+  const [file, json] = scenarioFileOf(useBuilder().scenario);
   return (
     <ModalDialog title={say.builder.json} intro={say.builder.jsonIntro(file)} onClose={onClose}>
       <textarea

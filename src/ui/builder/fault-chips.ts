@@ -7,7 +7,7 @@ import type { ScenarioEdit } from '../../scenario/builder/edits.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isOneClickAction, type OfferedOneClickAction } from '../offers/offer.ts';
 import { allOfferedActions } from '../offers/offers.ts';
-import { commandLabel } from '../state/command-labels.ts';
+import { commandLabel } from '../narration/command-labels.ts';
 import { say } from '../strings/index.ts';
 import { cityName } from './city-name.ts';
 

@@ -35,7 +35,7 @@ export function Legend() {
 
 /** The line that says what the last edit changed, with the legend of the dashed previous run. It keeps its space while empty. */
 export function LastEditSummary() {
-  const { effects, sideEffect, isRunning, drawn, former } = useBuilder();
+  const { effects, isRunning, drawn, former } = useBuilder();
   const isTooSoon =
     drawn !== null &&
     former !== null &&
@@ -44,7 +44,6 @@ export function LastEditSummary() {
   return (
     <p className="builder-change">
       {former !== null && <span className="builder-former">{say.builder.former}</span>}
-      <output className="builder-also">{sideEffect !== null && say.builder.also[sideEffect]}</output>
       {effects === 'pending' && !isRunning && <span className="builder-note">{say.difference.pending}</span>}
       <span aria-live="polite" data-effects={isKnown ? effects.length : undefined}>
         {isKnown && describeRunDifference(effects, 'edit', isTooSoon)}

@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
 import { fail } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
+import { openBuilder } from '../state/navigate.ts';
 import { loadedTestPage } from '../state/testing.ts';
 import { BuilderSession } from './session.ts';
 
 const KILL = { do: 'kill', process: 'store-1' } as const;
 
 async function building() {
-  const { engine, store, controller, scenario } = await loadedTestPage();
+  const { engine, store, controller } = await loadedTestPage();
   const load = engine.load.bind(engine);
   engine.load = (next) => {
     engine.commands = next.commands;
@@ -15,26 +16,27 @@ async function building() {
   };
   Object.assign(engine, { report: () => Promise.resolve({ traffic: { byLink: [] } }) });
   const page = { store, controller, engine, crashed: fail };
-  const session = new BuilderSession(page, { ...scenario, commands: [] });
+  openBuilder(store, 'open-run');
+  const session = new BuilderSession(page);
   session.start();
   const actions = () => session.store.getState().drawn?.scenario.commands.map((command) => command.do);
-  return { session, controller, actions };
+  return { session, controller, actions, steps: () => store.getState().history?.past.length };
 }
 
 test('its own runs are no edits', async () => {
-  const { session } = await building();
+  const { session, steps } = await building();
   session.runTo(20 * US_PER_S);
   await session.settled();
-  expect(session.store.getState().undo).toEqual([]);
+  expect(steps()).toBe(0);
 });
 
 test('an action that comes while the run is computed is kept, at the playhead', async () => {
-  const { session, controller } = await building();
+  const { session, controller, steps } = await building();
   expect(session.store.getState().isRunning).toBe(true);
   await controller.act(KILL);
   await session.settled();
   expect(session.store.getState().drawn?.scenario.commands).toEqual([{ at: 10 * US_PER_S, ...KILL }]);
-  expect(session.store.getState().undo).toHaveLength(1);
+  expect(steps()).toBe(1);
 });
 
 test('such an action does not undo an edit that has not run yet', async () => {

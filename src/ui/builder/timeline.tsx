@@ -5,7 +5,7 @@ import { clamp } from '../base/geometry.ts';
 import { withZoneNames } from '../base/zone-name.ts';
 import { withDisplayNames } from '../../model/log.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
-import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { say } from '../strings/index.ts';
 import {
   type FaultChipId,
@@ -16,7 +16,7 @@ import {
 } from './fault-chips.ts';
 import { seconds, sentenceCase } from '../strings/format.ts';
 import { timeAtX, xOfTime } from '../chart/time-scale.ts';
-import { commandLabel } from '../state/command-labels.ts';
+import { commandLabel } from '../narration/command-labels.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
 import { useSize } from '../widgets/canvas-layer.tsx';
@@ -65,7 +65,7 @@ export function Timeline() {
   // The possible actions depend on the run's state at `at`, so the run seeks there and stays while the menu is open.
   const offer = async (chip: FaultChipId, at: SimTime) => {
     await session.settled();
-    const offers = await choicesAt(page, chip, session.store.getState().scenario, at);
+    const offers = await choicesAt(page, chip, at);
     setOpen(chip === 'more' ? { is: 'more', at } : { is: 'offers', at, offers });
   };
   const close = () => {
@@ -140,20 +140,15 @@ export function Timeline() {
   );
 }
 
-async function choicesAt(
-  page: Page,
-  chip: FaultChipId,
-  scenario: ScenarioDoc,
-  at: SimTime,
-): Promise<readonly FaultChipMenuItem[]> {
+async function choicesAt(page: Page, chip: FaultChipId, at: SimTime): Promise<readonly FaultChipMenuItem[]> {
   await page.controller.seek(at);
-  const { frame } = page.store.getState();
-  return frame === null
+  const { frame, history } = page.store.getState();
+  return frame === null || history === null
     ? []
     : faultChipMenuItems(
         chip,
         await checkOfferedActions(page, offeredActionsForFaultChip(chip, frame)),
-        scenario,
+        history.present.document,
         frame,
         at,
       );

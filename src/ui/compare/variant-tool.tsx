@@ -2,6 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { describeOutcome } from '../../model/describe-outcome.ts';
 import { formatTimeToMs, US_PER_MS } from '../../model/time.ts';
+import { formatSeconds } from '../../scenario/actions/index.ts';
 import { interactiveEndTime } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { VariantChanges } from '../../scenario/document/variant.ts';
@@ -29,14 +30,15 @@ const LEAST_US = 10_000_000;
  * both. The chart draws the variant dashed.
  */
 export function CompareWithVariantTool() {
-  const { opened, commands } = useUi((state) => ({ opened: state.scenario, commands: state.commands }));
-  const scenario = useMemo(() => (opened === null ? null : { ...opened, commands }), [opened, commands]);
+  const scenario = useUi(({ history, opening }) =>
+    opening === null ? history?.present.document : undefined,
+  );
   return (
     <div className="@container relative h-full overflow-y-auto px-[14px] py-[5px]" data-view="variant">
       {/* The key resets the form's end time when the times or kinds of the commands change. */}
-      {scenario !== null && (
+      {scenario !== undefined && (
         <Comparison
-          key={commands.map((command) => `${command.at} ${command.do}`).join()}
+          key={scenario.commands.map((command) => `${command.at} ${command.do}`).join()}
           scenario={scenario}
         />
       )}
@@ -50,11 +52,13 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
   const [start] = useState(() => parseChanges(store.getState().compared));
   const [changes, setChanges] = useState<VariantChanges>(start.ok ? start.value : NO_VARIANT_CHANGES);
   const progress = useUi((state) => state.variant);
-  const [until, setUntil] = useState(
-    () =>
-      progress?.until ??
-      seconds(Math.min(interactiveEndTime(scenario), Math.max(store.getState().newest, LEAST_US))),
-  );
+  const [until, setUntil] = useState(() => {
+    const { comparedUntil, newest } = store.getState();
+    const end = interactiveEndTime(scenario);
+    return comparedUntil === null
+      ? seconds(Math.min(end, Math.max(newest, LEAST_US)))
+      : formatSeconds(Math.min(end, comparedUntil));
+  });
   const [linkError, setLinkError] = useState(start.ok ? null : start.error);
   const stop = () => store.getState().variant?.stop();
   const run = (wanted: VariantChanges, to: string) => startComparison(page, scenario, wanted, to);

@@ -6,7 +6,7 @@ import { formatTimeToMs } from '../../model/time.ts';
 import { usesRandomScenarios } from './session.ts';
 import type { HuntSessionState } from './session.ts';
 import { shrunkCommandRows } from './command-rows.ts';
-import { commandLabel } from '../state/command-labels.ts';
+import { commandLabel } from '../narration/command-labels.ts';
 import { say, tell } from '../strings/index.ts';
 import { ExpectedVersusFoundView } from '../causes/expected-versus-found-view.tsx';
 import { StoryDiagram } from '../pictures/story-diagram.tsx';

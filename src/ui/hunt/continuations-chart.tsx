@@ -19,7 +19,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { fractionOnEqualColumnAxis } from '../chart/time-scale.ts';
 import { say } from '../strings/index.ts';
 import { commandEffectLanes } from './command-rows.ts';
-import { commandLabel } from '../state/command-labels.ts';
+import { commandLabel } from '../narration/command-labels.ts';
 
 type Open = (scenario: ScenarioDoc, at: SimTime) => void;
 

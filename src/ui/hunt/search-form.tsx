@@ -37,7 +37,7 @@ export function SearchForm({
           onChange={({ target }) =>
             target.value === 'drawn'
               ? openFailureHunt(page.store, RANDOM_SCENARIO_HUNT)
-              : void huntFailuresInOpenScenario(page)
+              : huntFailuresInOpenScenario(page.store)
           }
         >
           <option value="open">{words.open}</option>

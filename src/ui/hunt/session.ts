@@ -8,8 +8,11 @@ import {
   initialHuntState,
 } from '../../hunt/index.ts';
 import type { HuntPlan, HuntState, ShrunkRun, HuntJobResult, HuntJob } from '../../hunt/index.ts';
+import { RELEASE_NAME } from '../../model/release.ts';
+import { omitDefaults } from '../../scenario/document/omit-defaults.ts';
 import type { Page } from '../state/page.ts';
 import type { HuntRequest } from '../state/screen.ts';
+import { tabStorage } from '../storage/storage.ts';
 import { tell } from '../strings/index.ts';
 import { replayForFailurePicture } from './failure-picture.ts';
 import type { FailurePicture } from './failure-picture.ts';
@@ -66,17 +69,38 @@ function shrunkOf({ phase, shrunk }: HuntState): ShrunkRun | null {
   return phase === 'hunting' || phase === 'shrinking' ? null : shrunk;
 }
 
-const sessions = new WeakMap<HuntRequest, HuntSession>();
+/** How many searches are kept after their screen is left. */
+const SESSIONS_MAX = 8;
+/** The storage key of the search that was started or ended last, which a reload brings back. */
+const SAVED = 'raftide.hunt';
+
+/** The sessions by `keyOf` their request, the one that was used last at the end. */
+const sessions = new Map<string, HuntSession>();
+
+/** Equal requests get the same key, whether they come from a click or from an address. */
+function keyOf(request: HuntRequest): string {
+  const { scenario, ...plan } = planOf(request);
+  return JSON.stringify([RELEASE_NAME, plan, scenario && omitDefaults(scenario)]);
+}
 
 /**
  * Returns the session of a requested search for failures, creating it once. A session outlives its screen, so the user can watch one of its
  * runs and come back.
  */
-export function huntSessionFor(page: Page, request: HuntRequest): HuntSession {
-  const session = sessions.get(request) ?? new HuntSession(page, request);
-  sessions.set(request, session);
+export function huntSessionFor(page: HuntServices, request: HuntRequest): HuntSession {
+  const key = keyOf(request);
+  const session = sessions.get(key) ?? new HuntSession(page, request);
+  sessions.delete(key);
+  sessions.set(key, session);
+  for (const [old, each] of [...sessions].slice(0, -SESSIONS_MAX)) {
+    each.stop();
+    sessions.delete(old);
+  }
   return session;
 }
+
+type HuntServices = Pick<Page, 'startSpareEngine' | 'startJobWorker'>;
+type SavedHunt = Pick<HuntSessionState, 'plan' | 'state' | 'earlier'> & { readonly key: string };
 
 /**
  * Runs one search for a failing run (a hunt) in the page's workers, and holds its state. `resume` starts or continues the search, and
@@ -89,22 +113,24 @@ export class HuntSession {
   private drawing = new AbortController();
 
   constructor(
-    private readonly page: Pick<Page, 'startSpareEngine' | 'startJobWorker'>,
-    request: HuntRequest,
+    private readonly page: HuntServices,
+    private readonly request: HuntRequest,
   ) {
+    const saved = JSON.parse(tabStorage.get(SAVED) ?? 'null') as SavedHunt | null;
     const plan = planOf(request);
     this.store = createStore<HuntSessionState>(() => ({
-      plan,
-      state: initialHuntState(plan),
-      earlier: NO_TRIALS,
+      ...(saved?.key === keyOf(request)
+        ? saved
+        : { plan, state: initialHuntState(plan), earlier: NO_TRIALS }),
       damage: null,
       error: null,
     }));
   }
 
   resume(): void {
-    if (this.pool === null) void this.run(this.store.getState().plan, NO_TRIALS);
-    else this.pool.resume();
+    const { plan, state, earlier } = this.store.getState();
+    if (this.pool !== null) this.pool.resume();
+    else if (state.phase !== 'done') void this.run(plan, earlier);
     if (this.store.getState().damage === null) void this.draw();
   }
 
@@ -145,6 +171,11 @@ export class HuntSession {
     }
   }
 
+  private save(): void {
+    const { plan, state, earlier } = this.store.getState();
+    tabStorage.set(SAVED, JSON.stringify({ key: keyOf(this.request), plan, state, earlier }));
+  }
+
   private fail(error: unknown): void {
     this.pool?.close();
     this.store.setState({ error: error instanceof Error ? error.message : String(error) });
@@ -162,9 +193,11 @@ export class HuntSession {
       if (this.pool !== pool) return;
       const isNew = shrunkOf(state) !== shrunkOf(this.store.getState().state);
       this.store.setState({ state });
+      if (state.phase === 'done') this.save();
       if (isNew) void this.draw();
     };
     this.store.setState({ plan, earlier, state: initialHuntState(plan), damage: null, error: null });
+    this.save();
     try {
       const ended = await hunt(plan, pool.runJobs, onState);
       if (!ended.ok) throw new Error(tell(ended.error));

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent } from 'react';
 import { capitaliseWithServerNames } from '../base/server-name.ts';
-import { playButtonLabel } from '../state/command-labels.ts';
+import { playButtonLabel } from '../narration/command-labels.ts';
 import { usePage } from '../state/context.ts';
 import { goToLessonStop } from '../state/lesson-moves.ts';
 import {

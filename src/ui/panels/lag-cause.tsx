@@ -9,7 +9,7 @@ import { userAddedPredicate } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { refTo } from '../base/refs.ts';
-import { commandLabel } from '../state/command-labels.ts';
+import { commandLabel } from '../narration/command-labels.ts';
 import { formatAge } from '../strings/format.ts';
 import { changefeedDeliveryOf } from '../base/lookup.ts';
 import { usePage, useUi } from '../state/context.ts';

@@ -2,9 +2,9 @@ import type { DrillRecoveryMethod, MissingTxn, DisasterForecast, DrillResult } f
 import { formatTimeToMs, US_PER_MS } from '../../model/time.ts';
 import { physicalMs } from '../../model/ts.ts';
 import { formatAge } from '../strings/format.ts';
+import { setCommands } from '../state/command-edits.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
-import { ok } from '../../base/result.ts';
 
 /** A recovery is played from this long before the disaster. */
 const RUN_UP_US = 300 * US_PER_MS;
@@ -35,7 +35,7 @@ export function RecoveryMethodDetails({
     redo: `cdc redo apply --storage s3://redo/${logged ?? ''} --sink-uri tidb://`,
   }[way];
   const play = async ({ commands }: DrillResult): Promise<void> => {
-    const rewritten = controller.rewrite('edit', () => ok(commands));
+    const rewritten = setCommands(controller, commands);
     void controller.seek(prospect.at - RUN_UP_US);
     await controller.playAfter(rewritten);
   };

@@ -6,11 +6,11 @@ import { captionTimeOf } from '../../scenario/document/captions.ts';
 import type { CaptionSpec } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { capitaliseWithServerNames } from '../base/server-name.ts';
-import { withEditedCaption, withCaptionTriggerChanged, type ScenarioTexts } from '../state/authoring.ts';
-import { playButtonLabel } from '../state/command-labels.ts';
+import { withEditedCaption, withCaptionTriggerChanged, type ScenarioTexts } from './authoring.ts';
+import { playButtonLabel } from '../narration/command-labels.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { isRunUnchanged, unreachedLessonStops } from '../state/lesson.ts';
-import { say } from '../strings/index.ts';
+import { say, translateStory } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-real-ids.ts';
 import { CaptionTargetField } from './caption-target-field.tsx';
 import { editStoryText } from './edit-story-text.ts';
@@ -31,14 +31,15 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
   const page = usePage();
   const { id, on } = beat;
   const untilUs = useUi((state) => state.untilUs);
+  const marks = useUi((state) => state.marks);
+  const story = useUi((state) => state.scenario?.id);
   const editMoment = (telling: ScenarioTexts, text: string) => {
     const at = parseDuration(text.replace(/\s/g, ''));
     if (at === null || at > untilUs) return fail(say.author.badMoment(text, formatTimeToMs(untilUs)));
-    return ok(withEditedCaption(telling, id, { on: { at } }));
+    return ok(withCaptionTriggerChanged(telling, id, { on: { at }, at }, marks));
   };
   const withIds = useRealIds();
   const commands = useUi((state) => state.commands);
-  const marks = useUi((state) => state.marks);
   const known = captionTimeOf(beat, marks);
   const isMissed = useUi(
     (state) =>
@@ -81,7 +82,7 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
       <div className="flex min-w-0 flex-1 flex-wrap gap-x-4 gap-y-1 max-sm:order-last max-sm:w-full max-sm:flex-none">
         <TextField
           name={`${id}/caption`}
-          value={beat.caption}
+          value={translateStory(story, beat.caption)}
           rows={2}
           aria-label={say.author.caption(number)}
           edit={(telling, caption) =>

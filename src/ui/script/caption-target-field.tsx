@@ -1,6 +1,6 @@
 import type { EntityRef } from '../../model/inspection.ts';
 import { capitaliseWithServerNames } from '../base/server-name.ts';
-import { captionTargetOf } from '../state/authoring.ts';
+import { captionTargetOf } from './authoring.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-real-ids.ts';

@@ -2,7 +2,7 @@ import { useRef, useState } from 'react';
 import { ok } from '../../base/result.ts';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { EntityRef } from '../../model/inspection.ts';
-import { captionTargetOf, insertCaption } from '../state/authoring.ts';
+import { captionTargetOf, insertCaption } from './authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { CaptionTargetField } from './caption-target-field.tsx';

@@ -1,19 +1,19 @@
-import { Redo2, Undo2 } from 'lucide-react';
 import { withDisplayNames } from '../../model/log.ts';
 import { formatTimeToMs } from '../../model/time.ts';
-import { userAddedPredicate } from '../../scenario/document/commands.ts';
+import { absentCommandPredicate, userAddedPredicate } from '../../scenario/document/commands.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { capitaliseWithServerNames } from '../base/server-name.ts';
 import { captionsValidUntil } from '../narration/caption-validity.ts';
-import { switchToAbandonedBranch, redo, removeCommand, undo } from '../state/command-edits.ts';
-import { describeBranch, commandLabel } from '../state/command-labels.ts';
+import { switchToAbandonedBranch, removeCommand } from '../state/command-edits.ts';
+import { commandLabel } from '../narration/command-labels.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { timelineFlagsOf } from '../state/timeline-flags.ts';
-import { divergenceTimeOf } from '../state/edit-history.ts';
+import { divergenceTimeOf, type AbandonedBranch, type Commands } from '../state/history.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { RunTimelineStrip } from '../transport/run-strip.tsx';
+import { UndoButtons } from '../widgets/undo-buttons.tsx';
 import { useRealIds } from '../widgets/use-real-ids.ts';
 import { useDisplayMode } from '../widgets/use-display-mode.ts';
 import { CaptionsForm } from './captions-form.tsx';
@@ -49,42 +49,17 @@ export function ScriptTool() {
 }
 
 function Head() {
-  const { controller } = usePage();
-  const { undos, redos, tryNext } = useUi(
-    ({ versions, tryNext: text, scenario, original, commands, shownAt }) => ({
-      undos: versions.undo.length,
-      redos: versions.redo.length,
-      // The suggested next action belongs to a caption, and is shown only while that caption still applies.
-      tryNext:
-        scenario !== null && original !== null && shownAt < captionsValidUntil(original, scenario, commands)
-          ? text
-          : '',
-    }),
+  // The suggested next action belongs to a caption, and is shown only while that caption still applies.
+  const tryNext = useUi(({ tryNext: text, scenario, original, commands, shownAt }) =>
+    scenario !== null && original !== null && shownAt < captionsValidUntil(original, scenario, commands)
+      ? text
+      : '',
   );
   return (
     <div className="tool-head">
       <h3 className="mr-auto text-sm font-semibold">{say.script.commands}</h3>
       {tryNext !== '' && <SuggestedActionButton text={tryNext} />}
-      <button
-        type="button"
-        className="btn"
-        title="Ctrl Z"
-        aria-disabled={undos === 0}
-        onClick={() => void undo(controller)}
-      >
-        <Undo2 size={13} aria-hidden="true" />
-        {say.timeline.undo}
-      </button>
-      <button
-        type="button"
-        className="btn"
-        title="Ctrl Shift Z"
-        aria-disabled={redos === 0}
-        onClick={() => void redo(controller)}
-      >
-        <Redo2 size={13} aria-hidden="true" />
-        {say.timeline.redo}
-      </button>
+      <UndoButtons />
     </div>
   );
 }
@@ -168,8 +143,8 @@ function CommandList() {
 /** Lists the branches of the run that an action or an edit has abandoned, the newest first. */
 function Branches() {
   const { controller } = usePage();
-  const { branches, commands } = useUi((state) => ({
-    branches: state.versions.branches,
+  const { branches = [], commands } = useUi((state) => ({
+    branches: state.history?.present.branches,
     commands: state.commands,
   }));
   const withIds = useRealIds();
@@ -199,4 +174,13 @@ function Branches() {
       </ul>
     </>
   );
+}
+
+/** Describes the first thing that a branch does and the present run does not. */
+function describeBranch(branch: AbandonedBranch, now: Commands): string {
+  const isOwn = absentCommandPredicate(now);
+  const own = branch.commands.find((command) => isOwn(command) && !isContinueRunCommand(command));
+  return own === undefined
+    ? say.timeline.branchWithout
+    : say.timeline.branchWith(commandLabel(own, branch.commands), formatTimeToMs(own.at));
 }

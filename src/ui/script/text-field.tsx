@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useState, type ChangeEvent, type KeyboardEvent } from 'react';
 import { fail, type Result } from '../../base/result.ts';
-import type { ScenarioTexts } from '../state/authoring.ts';
+import type { ScenarioTexts } from './authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { editStoryText } from './edit-story-text.ts';
 import { getDraftText, setDraftText, useDraftText } from './use-draft.ts';

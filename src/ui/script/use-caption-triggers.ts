@@ -6,7 +6,7 @@ import {
   type CaptionAnchor,
   type CaptionTrigger,
   type NoAnchorReason,
-} from '../state/authoring.ts';
+} from './authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, eventLogText } from '../strings/index.ts';
 

@@ -1,8 +1,10 @@
 import { useRef, useState } from 'react';
-import { omitDefaults } from '../../scenario/document/omit-defaults.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { TraceFormat } from '../../worker/protocol.ts';
 import { saveFile } from '../base/file.ts';
+import { scenarioFileOf } from '../base/scenario-file.ts';
 import { usePage } from '../state/context.ts';
+import type { ShownRun } from '../state/shown.ts';
 import { say } from '../strings/index.ts';
 import { ShareSection } from './share-section.tsx';
 
@@ -13,16 +15,18 @@ const TRACE_FILES: readonly { readonly format: TraceFormat; readonly name: strin
     { format: 'jsonl', name: 'JSONL', file: 'jsonl' },
   ];
 
-export function TraceExportSection() {
+export function TraceExportSection({ run }: { run: ShownRun }) {
   const { controller, engine, store } = usePage();
   const [busy, setBusy] = useState(false);
   const save = async (format: TraceFormat, file: string) => {
     setBusy(true);
-    controller.pause();
-    const made = await engine.exportTrace(format);
+    const made = await engine.exportTrace(
+      run.document,
+      Math.max(run.at, run.isInEngine ? store.getState().newest : 0),
+      format,
+    );
     setBusy(false);
-    if (made.ok)
-      saveFile(`raftide-${store.getState().scenario?.id ?? 'run'}.${file}`, made.value, 'text/plain');
+    if (made.ok) saveFile(`raftide-${run.document.id}.${file}`, made.value, 'text/plain');
     else controller.toast('problem', say.sharing.failed(made.error));
   };
   return (
@@ -45,21 +49,19 @@ export function TraceExportSection() {
   );
 }
 
-export function DocumentSection() {
+/** Saves the document of the run on the screen, if there is one, and opens another. */
+export function DocumentSection({ scenario }: { scenario: ScenarioDoc | undefined }) {
   const page = usePage();
-  const { controller, engine } = page;
+  const { controller } = page;
   const input = useRef<HTMLInputElement>(null);
-  const save = async () => {
-    await controller.retelling;
-    const scenario = await engine.document();
-    saveFile(`${scenario.id}.raftide.json`, `${JSON.stringify(omitDefaults(scenario), null, 2)}\n`);
-  };
   return (
     <ShareSection title={say.sharing.document} words={say.sharing.documentWords}>
       <div className="flex flex-wrap gap-2">
-        <button type="button" className="btn" onClick={() => void save()}>
-          {say.sharing.saveDocument}
-        </button>
+        {scenario !== undefined && (
+          <button type="button" className="btn" onClick={() => saveFile(...scenarioFileOf(scenario))}>
+            {say.sharing.saveDocument}
+          </button>
+        )}
         <button type="button" className="btn" onClick={() => input.current?.click()}>
           {say.sharing.openDocument}
         </button>
@@ -72,6 +74,8 @@ export function DocumentSection() {
           aria-label={say.sharing.openDocument}
           onChange={(event) => {
             const file = event.target.files?.[0];
+            // Clear the field. Otherwise choosing the same file again, after correcting it, would be no change.
+            event.target.value = '';
             if (file !== undefined)
               void page.openFile(file).then((opened) => {
                 if (!opened.ok) controller.toast('problem', opened.error);

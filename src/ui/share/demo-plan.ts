@@ -9,6 +9,7 @@ import type { EngineCalls } from '../../worker/protocol.ts';
 import { storyNeedsTestWrite } from '../actions/action-button-verbs.ts';
 import { expectedRecoveryTime } from '../narration/episode.ts';
 import { BASE_TRACE_FILTER } from '../state/pane-queries.ts';
+import type { ShownRun } from '../state/shown.ts';
 import type { UiState } from '../state/store.ts';
 import { splitScriptAndDemoActions } from './demo-actions.ts';
 import type { DemoPlan } from './demo-script.ts';
@@ -17,13 +18,15 @@ import type { DemoPlan } from './demo-script.ts';
 const UNWATCHED_S = 60;
 const FREEZES_MAX = 1_000;
 
-/** Collects what a Playwright demo of the open run needs. */
+/** Collects what a Playwright demo of the run on the screen needs. */
 export async function planDemo(
-  engine: Pick<EngineCalls, 'document' | 'trace'>,
+  engine: Pick<EngineCalls, 'trace'>,
+  run: ShownRun,
   state: UiState,
 ): Promise<DemoPlan> {
-  const { original, marks, theme } = state;
-  const scenario = await engine.document();
+  const { document: scenario, original, at: playhead, isInEngine } = run;
+  const { theme } = state;
+  const { marks, newest } = isInEngine ? state : { marks: [], newest: playhead };
   const { commands, beats } = scenario;
   const isAuthored = beats.some(isAddedCaption);
   // Adding a caption makes the user's earlier actions part of the scenario, but the demo script should still perform them as clicks.
@@ -37,7 +40,7 @@ export async function planDemo(
     commands,
     isClick: (command) => isVisitors(command) && !refused.has(command),
     continues: !isImportedScenario(scenario),
-    freezes: storyNeedsTestWrite(state) ? await freezesIn(engine, state.newest) : null,
+    freezes: isInEngine && storyNeedsTestWrite(state) ? await freezesIn(engine, newest) : null,
   });
   const captions = (isAuthored ? beats : []).flatMap((beat) => {
     const at = captionTimeOf(beat, marks);
@@ -48,7 +51,7 @@ export async function planDemo(
     scenario: { ...scenario, commands: script, beats: isAuthored ? [] : beats },
     actions,
     captions,
-    endAt: Math.max(endOf(scenario, clicks, state), ...captions.map(({ at }) => at)),
+    endAt: Math.max(endOf(scenario, clicks, playhead, newest), ...captions.map(({ at }) => at)),
     options: theme === 'light' ? {} : { theme },
   };
 }
@@ -77,9 +80,10 @@ function captionOf({ caption, points }: CaptionSpec): string {
 function endOf(
   scenario: ScenarioDoc,
   clicks: readonly ScenarioCommand[],
-  { cursor, newest }: UiState,
+  playhead: SimTime,
+  newest: SimTime,
 ): SimTime {
-  const [playhead, last] = [Math.floor(cursor), clicks.slice(-1)];
+  const last = clicks.slice(-1);
   if (playhead > (last[0]?.at ?? 0)) return playhead;
   if (last.length > 0) return Math.max(newest, expectedRecoveryTime(last, scenario));
   return Math.min(scenario.untilUs, Math.round(UNWATCHED_S * scenario.rate * US_PER_S));

@@ -3,6 +3,7 @@ import { VERSION } from '../../model/release.ts';
 import { copyText } from '../base/clipboard.ts';
 import { saveFile } from '../base/file.ts';
 import { usePage } from '../state/context.ts';
+import type { ShownRun } from '../state/shown.ts';
 import { say } from '../strings/index.ts';
 import { planDemo } from './demo-plan.ts';
 import { SCRIPT_FILE, writeDemoScript } from './demo-script.ts';
@@ -12,15 +13,19 @@ const COMMANDS = `npm install ./raftide-${VERSION}.tgz playwright-core\nnode ${S
 const SOURCE = 'num w-full resize-none rounded-md border border-line bg-paper px-2 py-1 text-2xs';
 
 /** The share dialog's section with the open run's Playwright script. It scrolls into view if the palette opened the dialog for this section. */
-export function DemoScriptSection() {
+export function DemoScriptSection({ run }: { run: ShownRun }) {
   const { controller, engine, store, crashed } = usePage();
   const [script, setScript] = useState('');
   const buttons = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    controller.retelling
-      .then(async () => setScript(writeDemoScript(await planDemo(engine, store.getState()))))
+    let isWanted = true;
+    planDemo(engine, run, store.getState())
+      .then((plan) => isWanted && setScript(writeDemoScript(plan)))
       .catch(crashed);
-  }, [controller, engine, store, crashed]);
+    return () => {
+      isWanted = false;
+    };
+  }, [run, engine, store, crashed]);
   useEffect(() => {
     if (store.getState().dialog === 'demo')
       buttons.current?.parentElement?.scrollIntoView({ block: 'nearest' });

@@ -1,6 +1,7 @@
+import { must } from '../../base/assert.ts';
 import { runAddress, type PageAddress } from '../../scenario/link/address.ts';
 import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
-import { moveCaptionsBeforeUserActions, editableCaptionsOf } from '../state/authoring.ts';
+import { moveCaptionsBeforeUserActions, editableCaptionsOf } from '../script/authoring.ts';
 import type { Page } from '../state/page.ts';
 import { displayChoicesForLink } from '../state/viewpoint.ts';
 
@@ -10,9 +11,10 @@ export async function addressAsLesson({
   engine,
 }: Pick<Page, 'store' | 'engine'>): Promise<PageAddress> {
   const state = store.getState();
+  const { present } = must(state.history, 'an open run');
   const run = {
-    ...(await engine.document()),
-    beats: moveCaptionsBeforeUserActions(editableCaptionsOf(state), state),
+    ...present.document,
+    beats: moveCaptionsBeforeUserActions(editableCaptionsOf(state), present),
   };
   return runAddress(
     run,

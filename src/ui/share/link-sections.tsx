@@ -2,8 +2,9 @@ import { useState } from 'react';
 import { isTool } from '../../scenario/link/viewpoint.ts';
 import { copyText } from '../base/clipboard.ts';
 import { saveFile } from '../base/file.ts';
-import { editableCaptionsOf } from '../state/authoring.ts';
+import { editableCaptionsOf } from '../script/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { brokenRuleOf } from '../state/screen.ts';
 import type { EmbedView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { embedSnippet } from './embed-snippet.ts';
@@ -75,14 +76,14 @@ export function LinkSection({ link }: { link: SharedLink }) {
   );
 }
 
-export function SingleFileSection({ link }: { link: SharedLink }) {
+export function SingleFileSection({ link, name }: { link: SharedLink; name: string }) {
   const page = usePage();
   const [busy, setBusy] = useState(false);
   const save = async () => {
     setBusy(true);
     const made = await page.oneFile(link.make());
     setBusy(false);
-    if (made.ok) saveFile(`raftide-${page.store.getState().scenario?.id ?? 'run'}.html`, made.value);
+    if (made.ok) saveFile(`raftide-${name}.html`, made.value);
     else page.controller.toast('problem', say.sharing.failed(made.error));
   };
   return (
@@ -107,11 +108,12 @@ const EMBEDDED = [
   'recovery',
 ] as const;
 
-export function EmbedSection({ link }: { link: SharedLink }) {
+export function EmbedSection({ link, title }: { link: SharedLink; title: string }) {
   const { controller } = usePage();
-  const title = useUi((state) => state.title);
+  // Only the story view can show a lesson, or the runs with and without a rule.
+  const needsStory = useUi(({ screen }) => brokenRuleOf(screen) !== null) || link.isLesson;
   const [pane, setPane] = useState<EmbedView>('story');
-  const snippet = link.text === '' ? '' : embedSnippet(link.text, link.isLesson ? 'story' : pane, title);
+  const snippet = link.text === '' ? '' : embedSnippet(link.text, needsStory ? 'story' : pane, title);
   return (
     <ShareSection
       title={say.sharing.embed}
@@ -120,7 +122,7 @@ export function EmbedSection({ link }: { link: SharedLink }) {
       <select
         className="field mb-1"
         aria-label={say.sharing.embedView}
-        hidden={link.isLesson}
+        hidden={needsStory}
         value={pane}
         onChange={({ target }) => setPane(EMBEDDED.find((id) => id === target.value) ?? 'story')}
       >

@@ -1,7 +1,11 @@
-import { useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import { RELEASE_NAME } from '../../model/release.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { PAUSED } from '../state/playback.ts';
 import { screenHidesRun } from '../state/screen.ts';
+import { shownOf, type Shown } from '../state/shown.ts';
 import { say } from '../strings/index.ts';
 import { ModalDialog } from '../widgets/dialog.tsx';
 import { DocumentSection, TraceExportSection } from './data-sections.tsx';
@@ -11,13 +15,17 @@ import { EmbedSection, ShareAsLessonToggle, LinkSection, SingleFileSection } fro
 import { ImageSection } from './image-section.tsx';
 import { useLink } from './use-link.ts';
 
-/** The dialog for sharing and exporting a run: as a link, an embed, a document, a trace, a Playwright script, an image or a video. */
+/** The dialog for sharing what the screen shows: as a link, and a run also as an embed, a document, a trace, a Playwright script, an image or a video. */
 export function ShareDialog() {
   const { store } = usePage();
+  // Pause, so that all exports are of the same moment. A seek that is under way goes on.
+  useEffect(() => store.setState(PAUSED), [store]);
+  const shown = useShown();
+  const run = shown?.run ?? null;
   const hasPicture = useUi(({ screen }) => !screenHidesRun(screen));
   const hasFilm = useUi(canRecordVideo);
   const [isLesson, setLesson] = useState(false);
-  const link = useLink(isLesson);
+  const link = useLink(isLesson, shown);
   return (
     <ModalDialog
       title={say.sharing.title}
@@ -28,14 +36,24 @@ export function ShareDialog() {
       <ShareAsLessonToggle link={link} onChange={setLesson} />
       <div className="gap-x-8 md:columns-2">
         <LinkSection link={link} />
-        <SingleFileSection link={link} />
-        <EmbedSection link={link} />
-        <DocumentSection />
-        <TraceExportSection />
-        {hasPicture && <DemoScriptSection />}
+        <SingleFileSection link={link} name={run?.document.id ?? shown?.address.kind ?? 'run'} />
+        {run !== null && <EmbedSection link={link} title={run.document.title} />}
+        <DocumentSection scenario={run?.document} />
+        {run !== null && <TraceExportSection run={run} />}
+        {run !== null && <DemoScriptSection run={run} />}
         {hasPicture && <ImageSection />}
         {hasPicture && hasFilm && <VideoSection />}
       </div>
     </ModalDialog>
   );
+}
+
+/** Returns what the screen shows, as the same object until that changes. */
+function useShown(): Shown | null {
+  const last = useRef<Shown | null>(null);
+  return useStore(usePage().store, (state) => {
+    const shown = shownOf(state);
+    if (!isDeepEqual(shown, last.current)) last.current = shown;
+    return last.current;
+  });
 }

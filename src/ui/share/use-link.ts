@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import type { Result } from '../../base/result.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
+import type { Shown } from '../state/shown.ts';
 import { addressAsLesson } from './lesson-address.ts';
 
 export interface SharedLink {
@@ -12,8 +13,8 @@ export interface SharedLink {
   readonly make: () => Promise<Result<string>>;
 }
 
-/** Returns the link that the Share dialog offers: to the current screen, or to the run as a lesson. */
-export function useLink(isLesson: boolean): SharedLink {
+/** Returns the link that the Share dialog offers: to the current screen, or to the run as a lesson. It follows `shown`. */
+export function useLink(isLesson: boolean, shown: Shown | null): SharedLink {
   const page = usePage();
   const [made, setMade] = useState({ isLesson, text: '' });
   useEffect(() => {
@@ -24,11 +25,11 @@ export function useLink(isLesson: boolean): SharedLink {
     return () => {
       open = false;
     };
-  }, [page, isLesson]);
+  }, [page, isLesson, shown]);
   return { text: made.isLesson === isLesson ? made.text : '', isLesson, make: () => linkOf(page, isLesson) };
 }
 
 async function linkOf(page: Page, isLesson: boolean): Promise<Result<string>> {
-  await page.controller.retelling;
+  await page.controller.recorded;
   return isLesson ? page.linkTo(await addressAsLesson(page)) : page.link();
 }

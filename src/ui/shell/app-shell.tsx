@@ -100,7 +100,8 @@ function Everything() {
 function CurrentScreen() {
   const page = usePage();
   const screen = useUi((state) => state.screen);
-  const { hasLesson, isFramed } = useUi((state) => ({
+  const { hasDocument, hasLesson, isFramed } = useUi((state) => ({
+    hasDocument: state.history !== null,
     hasLesson: state.lesson !== null,
     isFramed: lessonIfOpen(state) !== null,
   }));
@@ -131,7 +132,7 @@ function CurrentScreen() {
       : guarded(<LayoutsScreen request={screen.request} />, waiting);
   }
   if (screen.kind === 'builder')
-    return screen.from === 'address' ? (
+    return screen.from === 'address' || !hasDocument ? (
       <BuilderOutline />
     ) : (
       guarded(<BuilderScreen from={screen.from} />, <BuilderOutline />)

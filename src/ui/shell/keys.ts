@@ -4,9 +4,9 @@ import { lessonIfOpen } from '../state/lesson.ts';
 import { showBrokenRule } from '../state/navigate.ts';
 import { brokenRuleOf, screenHidesRun } from '../state/screen.ts';
 import type { Page } from '../state/page.ts';
-import { redo, undo } from '../state/command-edits.ts';
 import { selectMessage } from '../state/messages.ts';
 import { selectRange } from '../state/range.ts';
+import { isDocumentShown } from '../state/shown.ts';
 import { showTool, showView, toggleDock } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { toggleFullScreen } from '../base/full-screen.ts';
@@ -30,6 +30,13 @@ export function installKeyboardShortcuts(page: Page): () => void {
   const free = (action: () => void) => (event: KeyboardEvent) => {
     if (lessonIfOpen(store.getState()) === null) always(action)(event);
   };
+  // Undo and Redo also work in the scenario builder, where the focus often rests on a list that has just made an edit.
+  const inHistory = (step: 'undo' | 'redo') => (event: KeyboardEvent) => {
+    const isList = event.target instanceof Element && event.target.matches('select:not([role=dialog] *)');
+    if ((busy(event) && !isList) || !isDocumentShown(store.getState())) return;
+    event.preventDefault();
+    void controller[step]();
+  };
   return tinykeys(window, {
     Space: free(() => controller.toggle()),
     Period: free(() => void controller.step('event')),
@@ -39,8 +46,8 @@ export function installKeyboardShortcuts(page: Page): () => void {
     BracketLeft: free(() => void selectMessage(controller, -1)),
     KeyO: free(() => void controller.step('selection')),
     KeyU: free(() => store.setState((state) => ({ untilOpen: true, tool: state.tool ?? state.lastTool }))),
-    '$mod+KeyZ': free(() => void undo(controller)),
-    '$mod+Shift+KeyZ': free(() => void redo(controller)),
+    '$mod+KeyZ': inHistory('undo'),
+    '$mod+Shift+KeyZ': inHistory('redo'),
     Comma: free(() => void controller.stepBack()),
     KeyA: free(() => void share(-0.01)),
     KeyD: free(() => void share(0.01)),

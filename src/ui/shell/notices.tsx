@@ -26,6 +26,11 @@ export function Toasts() {
             <Info size={14} className="shrink-0 text-ink-3" aria-hidden="true" />
           )}
           <span className="min-w-0 break-words">{toast.text}</span>
+          {toast.tone === 'side-effect' && (
+            <button type="button" className="btn shrink-0" onClick={() => void controller.undo()}>
+              {say.timeline.undo}
+            </button>
+          )}
           {toast.leadsTo !== undefined && <LessonPathLink design={toast.leadsTo} className="btn shrink-0" />}
           <button
             type="button"

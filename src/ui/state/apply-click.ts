@@ -1,14 +1,10 @@
 import type { Result } from '../../base/result.ts';
 import type { Action } from '../../model/command.ts';
-import { userAddedPredicate, absentCommandPredicate } from '../../scenario/document/commands.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
 import type { RefusalReason } from '../../worker/protocol.ts';
-import { say } from '../strings/index.ts';
 import { runExtensionModeOf } from './continuation.ts';
 import type { Controller } from './controller.ts';
 import { seekToMessageFlight } from './messages.ts';
-import { isLandingScreen } from './landing-screen.ts';
-import type { UiState } from './store.ts';
 import { isInDetailMode } from './tools.ts';
 
 /**
@@ -16,22 +12,18 @@ import { isInDetailMode } from './tools.ts';
  * confound the result, and plays the run. One undo brings them back. An imported cluster keeps its scripted commands, which are the
  * operator's plan.
  */
-export async function applyClickedAction(
+export function applyClickedAction(
   controller: Controller,
   action: Action,
   sendsTestWrite = false,
+  gesture?: object,
 ): Promise<Result<true, RefusalReason>> {
-  const before = controller.store.getState();
+  const state = controller.store.getState();
   if ('message' in action) seekToMessageFlight(controller, action.message);
-  if (isInDetailMode(before)) return applyActionKeepingScript(controller, action, sendsTestWrite);
-  const acted = controller.act(action, {
-    keeps: isImportedScenario(before.scenario) ? 'script' : 'nothing',
-    continues: runExtensionModeOf(before),
-    sendsTestWrite,
-  });
-  const done = await controller.playAfter(acted);
-  if (done.ok) tellIfScriptStopped(controller, before);
-  return done;
+  if (isInDetailMode(state)) return applyActionKeepingScript(controller, action, sendsTestWrite, gesture);
+  const keeps = isImportedScenario(state.scenario) ? 'script' : 'nothing';
+  const click = { keeps, continues: runExtensionModeOf(state), sendsTestWrite } as const;
+  return controller.playAfter(controller.act(action, click, gesture));
 }
 
 /** Carries out several actions as one click. All are queued before playback resumes, so they happen at the same moment. */
@@ -41,9 +33,10 @@ export async function applyClickedActions(
   also: readonly Action[] = [],
   sendsTestWrite = false,
 ): Promise<void> {
+  const gesture = {};
   await Promise.all([
-    applyClickedAction(controller, action, sendsTestWrite),
-    ...also.map((each) => applyActionKeepingScript(controller, each)),
+    applyClickedAction(controller, action, sendsTestWrite, gesture),
+    ...also.map((each) => applyActionKeepingScript(controller, each, false, gesture)),
   ]);
 }
 
@@ -52,17 +45,8 @@ export function applyActionKeepingScript(
   controller: Controller,
   action: Action,
   sendsTestWrite = false,
+  gesture?: object,
 ): Promise<Result<true, RefusalReason>> {
-  return controller.act(action, {
-    keeps: 'script',
-    continues: runExtensionModeOf(controller.store.getState()),
-    sendsTestWrite,
-  });
-}
-
-function tellIfScriptStopped(controller: Controller, before: UiState): void {
-  const { commands, original } = controller.store.getState();
-  const dropped = before.commands.filter(absentCommandPredicate(commands));
-  if (dropped.every(userAddedPredicate(original)) || isLandingScreen(before)) return;
-  controller.toast('info', say.story.scriptStopped);
+  const continues = runExtensionModeOf(controller.store.getState());
+  return controller.act(action, { keeps: 'script', continues, sendsTestWrite }, gesture);
 }

@@ -4,9 +4,8 @@ import {
   editCommand,
   moveCommand,
   switchToAbandonedBranch,
-  redo,
   removeCommand,
-  undo,
+  setCommands,
 } from './command-edits.ts';
 import { loadedTestPage } from './testing.ts';
 
@@ -21,7 +20,7 @@ describe('commands of a run', () => {
     await controller.act(KILL);
     await controller.seek(9 * S);
     await controller.act(RESTART);
-    expect(store.getState().versions.branches).toEqual([]);
+    expect(store.getState().history?.present.branches).toEqual([]);
     await controller.seek(2 * S);
     await controller.act(KILL);
     const former = [
@@ -29,13 +28,13 @@ describe('commands of a run', () => {
       { at: 9 * S, ...RESTART },
     ];
     expect(store.getState().commands).toEqual([{ at: 2 * S, ...KILL }]);
-    expect(store.getState().versions.branches).toEqual([{ commands: former, newest: 9 * S }]);
+    expect(store.getState().history?.present.branches).toEqual([{ commands: former, newest: 9 * S }]);
     await controller.seek(4 * S);
-    const [branch] = store.getState().versions.branches;
+    const [branch] = store.getState().history?.present.branches ?? [];
     if (branch === undefined) throw new Error('no branch');
     await switchToAbandonedBranch(controller, branch);
     expect(store.getState()).toMatchObject({ commands: former, cursor: 4 * S });
-    expect(store.getState().versions.branches.map((each) => each.commands)).toEqual([
+    expect(store.getState().history?.present.branches.map((each) => each.commands)).toEqual([
       [{ at: 2 * S, ...KILL }],
     ]);
     expect(await switchToAbandonedBranch(controller, branch)).toMatchObject({ ok: false });
@@ -53,6 +52,19 @@ describe('commands of a run', () => {
     expect(store.getState().commands).toEqual([]);
   });
 
+  it('the first click takes `continueRun` along when it is moved earlier, so that it stays a click', async () => {
+    const { controller, store } = await loadedTestPage();
+    await setCommands(controller, [
+      { at: 5 * S, do: 'continueRun' },
+      { at: 5 * S, ...KILL },
+    ]);
+    await moveCommand(controller, 1, 2 * S);
+    expect(store.getState().commands).toEqual([
+      { at: 2 * S, do: 'continueRun' },
+      { at: 2 * S, ...KILL },
+    ]);
+  });
+
   it('undo and redo go through every change, and a new one ends the redo', async () => {
     const { controller, store } = await loadedTestPage();
     const moments = () => store.getState().commands.map((command) => command.at / S);
@@ -67,23 +79,23 @@ describe('commands of a run', () => {
     await editCommand(controller, 0, 3 * S, 'put key=g value=1');
     expect(store.getState().commands).toEqual([{ at: 3 * S, do: 'put', key: 'g', value: '1' }]);
     for (const [action, expected] of [
-      [undo, [7]],
-      [undo, [7, 9]],
-      [redo, [7]],
-      [undo, [7, 9]],
-      [undo, [5, 9]],
-      [undo, [5]],
-      [undo, []],
+      ['undo', [7]],
+      ['undo', [7, 9]],
+      ['redo', [7]],
+      ['undo', [7, 9]],
+      ['undo', [5, 9]],
+      ['undo', [5]],
+      ['undo', []],
     ] as const) {
-      await action(controller);
+      await controller[action]();
       expect(moments()).toEqual(expected);
     }
-    expect(await undo(controller)).toMatchObject({ ok: false });
-    await redo(controller);
+    expect(await controller.undo()).toMatchObject({ ok: false });
+    await controller.redo();
     expect(moments()).toEqual([5]);
     await moveCommand(controller, 0, -S);
     expect(moments()).toEqual([0]);
-    expect(await redo(controller)).toMatchObject({ ok: false });
+    expect(await controller.redo()).toMatchObject({ ok: false });
     expect(await editCommand(controller, 0, 0, 'explode')).toMatchObject({ ok: false });
     expect(await removeCommand(controller, 7)).toMatchObject({ ok: false });
   });

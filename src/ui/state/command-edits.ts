@@ -1,42 +1,22 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { SimTime } from '../../model/time.ts';
-import { sortCommands, absentCommandPredicate, sameCommand } from '../../scenario/document/commands.ts';
+import { sortCommands, sameCommand, userAddedPredicate } from '../../scenario/document/commands.ts';
+import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { isTestWrite, testWriteOf } from '../../scenario/document/test-write.ts';
 import type { RefusalReason } from '../../worker/protocol.ts';
-import type { CommandEpisode } from '../narration/episode.ts';
 import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
-import type { AbandonedBranch, Commands } from './edit-history.ts';
+import type { AbandonedBranch, Commands } from './history.ts';
 
-/** Undoes the last change to the run's commands. Every edit in this file is one step of undo. */
-
-export function undo(controller: Controller): Promise<Result<true, RefusalReason>> {
-  return controller.rewrite('undo', ({ versions }) =>
-    lastOf(versions.undo, controller, say.timeline.nothingToUndo),
-  );
-}
-
-/** Undoes a group of clicks at once. If the clicks replaced a story's script, the script comes back too. */
-export function undoCommandEpisode(
+/** Replaces all of the run's commands. */
+export function setCommands(
   controller: Controller,
-  { commands: clicked }: CommandEpisode,
+  commands: Commands,
 ): Promise<Result<true, RefusalReason>> {
-  return controller.rewrite('edit', ({ commands, versions }) => {
-    const group = sortCommands([...clicked, ...clicked.flatMap((each) => testWriteOf(each, commands) ?? [])]);
-    const isOther = absentCommandPredicate(group);
-    if (commands.every(isOther)) return fail(say.timeline.noCommand);
-    const before = versions.undo.findLast((version) => version.every(isOther));
-    const isAdded = absentCommandPredicate(before ?? []);
-    const isNewest = commands.every((command) => command.at <= (group.at(-1)?.at ?? 0) || !isAdded(command));
-    return ok(before !== undefined && isNewest ? before : commands.filter(isOther));
-  });
-}
-
-export function redo(controller: Controller): Promise<Result<true, RefusalReason>> {
-  return controller.rewrite('redo', ({ versions }) =>
-    lastOf(versions.redo, controller, say.timeline.nothingToRedo),
+  return controller.edit(({ document }) =>
+    ok({ document: { ...document, commands: sortCommands(commands) }, names: ['commands'] }),
   );
 }
 
@@ -45,8 +25,10 @@ export function switchToAbandonedBranch(
   controller: Controller,
   branch: AbandonedBranch,
 ): Promise<Result<true, RefusalReason>> {
-  return controller.rewrite('branch', ({ versions }) =>
-    versions.branches.includes(branch) ? ok(branch.commands) : fail(say.timeline.noBranch),
+  return controller.edit(({ document, branches }) =>
+    branches.includes(branch)
+      ? ok({ document: { ...document, commands: branch.commands }, names: ['commands'] })
+      : fail(say.timeline.noBranch),
   );
 }
 
@@ -87,7 +69,8 @@ async function replaceCommand(
   const shown = controller.store.getState().commands;
   const command = shown[index];
   if (command === undefined) return fail(say.timeline.noCommand);
-  return controller.rewrite('edit', ({ commands, untilUs }) => {
+  return controller.edit(({ document, original }, { untilUs }) => {
+    const { commands } = document;
     const place = commands === shown ? index : commands.findIndex((each) => sameCommand(each, command));
     if (place < 0) return fail(say.timeline.noCommand);
     const replaced = replace(command);
@@ -97,13 +80,18 @@ async function replaceCommand(
     const moved = replaced
       .flatMap(({ at }) => (write === undefined ? [] : { ...write, at: at + write.at - command.at }))
       .filter((each) => each.at <= untilUs && isTestWrite(each, replaced));
-    return ok(sortCommands([...edited, ...moved]));
+    const all = sortCommands([...edited, ...moved]);
+    const next = userAddedPredicate(original)(command) ? continuedBy(replaced[0], all) : all;
+    return ok({ document: { ...document, commands: next }, names: [`commands.${place}`] });
   });
 }
 
-function lastOf(versions: readonly Commands[], controller: Controller, ifNone: string): Result<Commands> {
-  const last = versions.at(-1);
-  if (last !== undefined) return ok(last);
-  controller.toast('info', ifNone);
-  return fail(ifNone);
+/** Moves `continueRun` in front of a click that has been moved before it, as if the user had clicked there. */
+function continuedBy(click: ScenarioCommand | undefined, commands: Commands): Commands {
+  const [index, continuation] = [
+    commands.findIndex((each) => each === click),
+    commands.findIndex(isContinueRunCommand),
+  ];
+  if (click === undefined || continuation <= index) return commands;
+  return commands.toSpliced(continuation, 1).toSpliced(index, 0, { at: click.at, do: 'continueRun' });
 }

@@ -15,10 +15,11 @@ export function runExtensionModeOf({ screen, scenario }: UiState): UserActionOpt
 }
 
 /**
- * True if a click must not discard the commands after the playhead, because the user is writing a story and has issued them or written
- * captions about them. False in a lesson, whose "Back to the lesson" button restores the commands.
+ * True if a click must not discard the commands after the playhead, because the user is their author: in the scenario builder, or in a story
+ * that they are writing captions for. False in a lesson, whose "Back to the lesson" button restores the commands.
  */
-export function hasAuthoredCommandsAhead({ scenario, commands, lesson, marks, cursor }: UiState): boolean {
+export function keepsCommandsAhead({ screen, scenario, commands, lesson, marks, cursor }: UiState): boolean {
+  if (screen.kind === 'builder') return true;
   const captions = scenario?.beats.filter(isAddedCaption) ?? [];
   if (lesson !== null || captions.length === 0) return false;
   return (

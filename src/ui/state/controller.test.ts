@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { setCommands } from './command-edits.ts';
 import { applyClickedAction } from './apply-click.ts';
 import { loadedTestPage, flushPromises, TEST_RUN_END_US } from './testing.ts';
 
@@ -138,24 +139,19 @@ describe('Controller', () => {
     const { controller, engine, store } = await loadedTestPage();
     engine.refuse = 'Region 6 has no neighbour to its right';
     const before = store.getState().frame;
-    const done = await controller.actText('mergeRegion region=6');
+    const done = await controller.act({ do: 'mergeRegion', region: 6 });
     expect(done).toEqual({ ok: false, error: engine.refuse });
     expect(store.getState().frame).toBe(before);
     expect(store.getState().toasts.map((toast) => toast.text)).toEqual([engine.refuse]);
   });
 
-  it('is not idle while a typed action waits for its parser', async () => {
-    const { controller, store } = await loadedTestPage();
-    const acting = controller.actText('mergeRegion region=6');
-    await controller.idle();
-    expect(store.getState().versions.undo).toHaveLength(1);
-    await acting;
-  });
-
-  it('refuses text that is no action without asking the engine', async () => {
-    const { controller, store } = await loadedTestPage();
-    expect((await controller.actText('splitRegoin region=1')).ok).toBe(false);
-    expect(store.getState().toasts).toHaveLength(1);
+  it('takes back an edit that the engine refuses, and says why', async () => {
+    const { controller, engine, store } = await loadedTestPage();
+    const { history } = store.getState();
+    Object.assign(engine, { rewrite: () => Promise.resolve({ ok: false, error: 'too many commands' }) });
+    const done = await setCommands(controller, [{ at: 0, do: 'resignOwner' }]);
+    expect([done.ok, store.getState().history]).toEqual([false, history]);
+    expect(store.getState().toasts.map(({ text }) => text)).toEqual(['too many commands']);
   });
 
   it('shows React a new frame at most ten times a second while playing', async () => {

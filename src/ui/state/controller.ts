@@ -1,3 +1,4 @@
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 import type { UserActionOptions } from '../../model/user-action-options.ts';
@@ -9,17 +10,18 @@ import type { StepKind } from '../../model/page-api.ts';
 import type { SimTime } from '../../model/time.ts';
 import { TXN_TIMELINE_FILTER } from '../../model/txn-timeline-reader.ts';
 import { interactiveEndTime } from '../../scenario/document/continuation.ts';
+import { documentDifferences, WHOLE_DOCUMENT } from '../../scenario/document/differences.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { PublishedDesignId } from '../../scenario/library/designs.ts';
-import { nonDefaultDisplayChoices } from '../../scenario/link/display-choices.ts';
 import type { LinkOrigin } from '../../scenario/link/viewpoint.ts';
 import { UNKNOWN_LINK_ORIGIN } from '../../scenario/link/viewpoint.ts';
 import type { EditReply, EngineCalls, LoadReply, RefusalReason } from '../../worker/protocol.ts';
 import { messageOfRef, processOfRef, refTo, regionOfRef, txnOfRef } from '../base/refs.ts';
+import { describeSideEffects } from '../narration/side-effects.ts';
 import { say, tell } from '../strings/index.ts';
 import { traceKindsToKeep } from '../subjects/for-story.ts';
-import { runExtensionModeOf, hasAuthoredCommandsAhead } from './continuation.ts';
-import { stateWithOpenedRun, stateForEditedTexts } from './opening.ts';
+import { keepsCommandsAhead } from './continuation.ts';
+import { requestToRebuild, stateWithOpenedRun, stateForEditedTexts } from './opening.ts';
 import type { OpenRunRequest, RunInitialViewState } from './opening.ts';
 import { fetchOriginalScenario } from './original.ts';
 import { logFocusAfterSelection } from './frame-publisher.ts';
@@ -32,28 +34,35 @@ import type { DiagramState, LogFilter, UiState, UiStore } from './store.ts';
 import { isComputingTradeOff } from './trade-off.ts';
 import { RequestQueue } from './request-queue.ts';
 import type { QueuedRequest } from './request-queue.ts';
-import { historyAfterEdit } from './edit-history.ts';
-import type { Commands, EditKind } from './edit-history.ts';
+import { historyOf, redone, sharesTimeline, undone, withEdit } from './history.ts';
+import type { Edit, History, Version } from './history.ts';
+import type { Toast } from './run-state.ts';
 import { awaitsBrokenRuleRuns } from './broken-rule-runs.ts';
 
 /** The time budget of the first chunk when a run is opened. It is long, so that the worker is not idle while the page mounts its panes. */
 const BUDGET_OPENING_MS = 600;
 const IDLE_WAIT_MS = 1_000;
-const TOAST_MS = 6_000;
-/** How long a toast about a problem is shown. It takes longer to read than other toasts. */
-const PROBLEM_MS = 15_000;
+/** How long a toast is shown. Some take longer to read, or ask for a decision. */
+const TOAST_MS = { info: 6_000, 'side-effect': 10_000, problem: 15_000 };
 const TOASTS_MAX = 4;
 
+/** What an edit, an undo or a redo does to the user's work. */
+interface Change extends Pick<Edit, 'names' | 'moment'> {
+  readonly history: History;
+}
+
+type Planned<T> = Result<T, RefusalReason> | Promise<Result<T, RefusalReason>>;
+
 /**
- * Passes the page's requests to the open run, through a queue (`request-queue.ts`). Play and pause are not queued: they set `playing` at once, so
- * the newest one wins across any seek or rebuild.
+ * Changes the user's work (`history.ts`), and keeps the open run in step with it through a queue (`request-queue.ts`). Play and pause are not
+ * queued: they set `playing` at once, so the newest one wins across any seek or rebuild.
  */
 export class Controller {
   readonly store: UiStore;
   /** The open run, replaced whenever a run is opened or rebuilt. A task of several steps keeps using the run that it began with. */
   run: Run;
-  /** The newest edit of the run's title or captions. Code that shares the run, or reopens its lesson, waits for this promise. */
-  retelling: Promise<unknown> = Promise.resolve();
+  /** Resolves when every change that was requested so far is in the history. The engine may still be computing it. */
+  recorded: Promise<unknown> = Promise.resolve();
 
   private readonly engine: EngineCalls;
   private readonly turns: RequestQueue;
@@ -70,47 +79,42 @@ export class Controller {
 
   /* ---- opening ---------------------------------------------------------------------------------------- */
 
-  /** Opens another run at its beginning, or at `at`. */
+  /** Opens another run at its beginning, or at `at`. It gets a history of its own, unless it continues `history`. */
   load(
     scenario: ScenarioDoc,
-    viewpoint: RunInitialViewState & { play?: boolean },
+    { play, history, ...view }: RunInitialViewState & { play?: boolean; history?: History | undefined },
     origin: LinkOrigin = UNKNOWN_LINK_ORIGIN,
   ): Promise<Result<LoadReply>> {
     this.stop();
-    const loaded = this.replace(async () => ok({ ...viewpoint, scenario, origin }));
-    return viewpoint.play === true ? this.playAfter(loaded) : loaded;
-  }
-
-  /** Rebuilds the open run as `plan` says. The selection and all view choices are kept. */
-  reopen(
-    plan: (state: UiState, at: SimTime) => Promise<Result<Omit<OpenRunRequest, 'selection'>>>,
-  ): Promise<Result<LoadReply>> {
-    return this.replace(async (before, at) => {
-      const planned = await plan(before, at);
-      const state = this.store.getState();
-      return planned.ok
-        ? ok({ ...planned.value, ...nonDefaultDisplayChoices(state), selection: state.selection })
-        : planned;
+    const loaded = this.replace(async (turn) => {
+      const isContinued = history !== undefined && isDeepEqual(history.present.document, scenario);
+      const own = isContinued
+        ? history
+        : historyOf(scenario, await fetchOriginalScenario(scenario, view.clicks));
+      return this.open(turn, {
+        ...view,
+        scenario,
+        original: own.present.original,
+        origin,
+        kept: { history: own },
+      });
     });
+    this.recorded = this.turns.settled();
+    return play === true ? this.playAfter(loaded) : loaded;
   }
 
-  /** Replaces the run with the one that `plan` derives from the current state and time. If that fails, the old run stays. */
-  private async replace(
-    plan: (state: UiState, at: SimTime) => Promise<Result<OpenRunRequest>>,
-  ): Promise<Result<LoadReply>> {
-    const request = async (turn: QueuedRequest) => {
-      const { run } = this;
-      const planned = await plan(this.store.getState(), run.moment);
-      const opened = planned.ok ? await this.open(turn, planned.value) : planned;
-      // This failed request may have interrupted a seek, so finish that seek.
-      if (!opened.ok && this.store.getState().phase === 'ready') await run.travel(turn, run.moment);
-      return opened;
+  /** Queues a request that ends at a moment of its own, and so interrupts the seek before it. If it fails, that seek is finished instead. */
+  private async replace<T, E>(request: (turn: QueuedRequest) => Promise<Result<T, E>>) {
+    const orFinishSeek = async (turn: QueuedRequest) => {
+      const done = await request(turn);
+      if (!done.ok && this.store.getState().phase === 'ready') await this.run.travel(turn, this.run.moment);
+      return done;
     };
-    return orStopped(await this.turns.take(request, { overtakes: true }));
+    return orStopped(await this.turns.take(orFinishSeek, { overtakes: true }));
   }
 
   private async open(turn: QueuedRequest, opening: OpenRunRequest): Promise<Result<LoadReply>> {
-    const { scenario, at, clicks, origin = UNKNOWN_LINK_ORIGIN } = opening;
+    const { scenario, at, origin = UNKNOWN_LINK_ORIGIN } = opening;
     const to = Math.min(at ?? 0, interactiveEndTime(scenario));
     this.store.setState({ opening: { scenario, to } });
     const loaded = await this.engine.load(scenario, origin.print, traceKindsToKeep(scenario), at ?? 0);
@@ -122,13 +126,9 @@ export class Controller {
     if (turn.overtakenBy === null) this.engine.advance(to, BUDGET_OPENING_MS).catch(() => undefined);
     this.run.close();
     this.store.setState((state) => stateWithOpenedRun(state, opening, loaded.value));
-    const run = new Run(this.parts, this.turns, this.run.nextSpare);
-    this.run = run;
-    run.store.setState({ pendingSeek: { from: 0, to, at: 0 } });
-    await Promise.all([
-      run.travel(turn, to),
-      fetchOriginalScenario(scenario, clicks).then((original) => run.store.setState({ original })),
-    ]);
+    this.run = new Run(this.parts, this.turns, this.run.nextSpare);
+    this.run.store.setState({ pendingSeek: { from: 0, to, at: 0 } });
+    await this.run.travel(turn, to);
     return loaded;
   }
 
@@ -293,91 +293,138 @@ export class Controller {
     this.store.setState(({ inspection }) => ({ inspectionBefore: inspection }));
   }
 
-  /* ---- acting ----------------------------------------------------------------------------------------- */
+  /* ---- changing the document -------------------------------------------------------------------------- */
 
   /**
-   * Carries out an action at the playhead. A refused action shows a toast and changes nothing. `click` is given for an action of the
-   * user's.
+   * Carries out an action at the playhead. Only the engine knows which commands result, so here it goes first and the document follows. A
+   * refused action shows a toast and changes nothing. `click` is given for an action of the user's.
    */
-  async act(action: Action, click?: UserActionOptions): Promise<Result<true, RefusalReason>> {
-    return orStopped(
-      await this.turns.take(async () =>
-        this.apply('edit', await this.engine.act(action, click && this.protecting(click))),
-      ),
-    );
-  }
-
-  /** Parses and carries out an action that the user has typed, such as `splitRegion region=3`. */
-  async actText(text: string): Promise<Result<true, RefusalReason>> {
-    const request = async () => {
-      const action = (await import('../../scenario/actions/parse-action.ts')).parseAction(text);
-      const click: UserActionOptions = {
-        keeps: 'script',
-        continues: runExtensionModeOf(this.store.getState()),
-      };
-      return this.apply(
-        'edit',
-        action.ok ? await this.engine.act(action.value, this.protecting(click)) : action,
-      );
-    };
-    return orStopped(await this.turns.take(request));
-  }
-
-  private protecting(click: UserActionOptions): UserActionOptions {
-    return hasAuthoredCommandsAhead(this.store.getState()) ? { ...click, keeps: 'everything' } : click;
-  }
-
-  /** Replaces the run's commands by those that `edit` returns when the request leaves the queue, and returns to the same moment. */
-  async rewrite(
-    step: EditKind,
-    edit: (state: UiState) => Result<Commands>,
+  async act(
+    action: Action,
+    click?: UserActionOptions,
+    gesture?: object,
   ): Promise<Result<true, RefusalReason>> {
-    const request = async (turn: QueuedRequest): Promise<Result<true, RefusalReason>> => {
-      const { moment } = this.run;
-      const edited = edit(this.store.getState());
-      if (!edited.ok) return edited;
-      const done = this.apply(step, await this.engine.rewrite(edited.value));
-      if (this.run.moment < moment && !this.atEnd()) await this.run.travel(turn, moment);
-      return done;
-    };
-    return orStopped(await this.turns.take(request));
-  }
-
-  /** Replaces the run's title and captions by those of the scenario that `edit` returns when the request leaves the queue. */
-  async retell(edit: () => Promise<Result<ScenarioDoc>>): Promise<Result<unknown>> {
-    const retelling = this.turns.take(async (turn) => {
-      const edited = await edit();
-      if (!edited.ok) return edited;
-      const { value: scenario } = edited;
-      const original = await fetchOriginalScenario(scenario);
-      await this.engine.retell(scenario, traceKindsToKeep(scenario));
-      this.store.setState((state) => stateForEditedTexts(state, scenario, original));
-      await this.run.travel(turn, this.run.moment);
-      return edited;
+    const acted = this.turns.take(async (): Promise<Result<true, RefusalReason>> => {
+      const { history, newest, lesson } = this.store.getState();
+      if (history === null) return fail(say.errors.notReady);
+      const keeps = keepsCommandsAhead(this.store.getState()) ? 'everything' : undefined;
+      const done = await this.engine.act(action, click && { ...click, keeps: keeps ?? click.keeps });
+      if (!done.ok) return this.refuse(done.error);
+      // A script's action and a lesson's switch are meant to replace the later commands.
+      const isMeant = click === undefined || (gesture !== undefined && gesture === lesson?.press);
+      const document = { ...history.present.document, commands: done.value.commands };
+      const edit = { document, names: isMeant ? ['commands'] : [], gesture };
+      this.record(history, { ...edit, history: withEdit(history, edit, this.run.moment, newest) });
+      this.showCommands(done.value);
+      return ok(true);
     });
-    this.retelling = retelling;
-    return orStopped(await retelling);
+    this.recorded = this.turns.settled();
+    return orStopped(await acted);
   }
 
-  private apply(step: EditKind, changed: Result<EditReply, RefusalReason>): Result<true, RefusalReason> {
-    if (!changed.ok) {
-      this.toast('problem', changed.error);
-      return changed;
+  /** Changes the document as `plan` says, which is called once all earlier changes are recorded. If the edit is refused, nothing changes. */
+  edit(plan: (present: Version, state: UiState) => Planned<Edit>): Promise<Result<true, RefusalReason>> {
+    return this.change(async (history) => {
+      const edit = await plan(history.present, this.store.getState());
+      if (!edit.ok) return edit;
+      const { newest } = this.store.getState();
+      return ok({ ...edit.value, history: withEdit(history, edit.value, this.run.moment, newest) });
+    });
+  }
+
+  undo(): Promise<Result<true, RefusalReason>> {
+    return this.moveInHistory(undone, say.timeline.nothingToUndo);
+  }
+
+  redo(): Promise<Result<true, RefusalReason>> {
+    return this.moveInHistory(redone, say.timeline.nothingToRedo);
+  }
+
+  private moveInHistory(move: typeof undone, ifNone: string): Promise<Result<true, RefusalReason>> {
+    return this.change((before) => {
+      const history = move(before, this.run.moment);
+      if (history === null) {
+        this.toast('info', ifNone);
+        return fail(ifNone);
+      }
+      const { document, leftAt } = history.present;
+      const stays = leftAt === undefined || sharesTimeline(document, before.present.document);
+      return ok({ history, names: [WHOLE_DOCUMENT], moment: (now) => (stays ? now : leftAt) });
+    });
+  }
+
+  /** Records a change without waiting for the engine, so that controls and the address answer at once. The engine follows in its turn. */
+  private change(plan: (history: History) => Planned<Change>): Promise<Result<true, RefusalReason>> {
+    const recorded = this.recorded.then(async () => {
+      const before = this.store.getState().history;
+      if (before === null) return fail(say.errors.notReady);
+      const planned = await plan(before);
+      if (planned.ok) this.record(before, planned.value);
+      return planned.ok ? ok({ ...planned.value, before }) : planned;
+    });
+    // The request below reports a crash of the plan.
+    this.recorded = recorded.catch(() => undefined);
+    return this.replace(async (turn): Promise<Result<true, RefusalReason>> => {
+      const change = await recorded;
+      if (!change.ok) return change;
+      const { history, before, moment } = change.value;
+      const shown = await this.show(turn, history.present, moment?.(this.run.moment) ?? this.run.moment);
+      if (shown.ok) return ok(true);
+      if (this.store.getState().history === history)
+        this.record(history, { history: before, names: [WHOLE_DOCUMENT] });
+      return this.refuse(shown.error);
+    });
+  }
+
+  /** Stores a change, and tells the user what it changed without naming it. */
+  private record(before: History, { history, names }: Change): void {
+    if (history === before) return;
+    // Dismiss the toasts that the change may have made false: an earlier refusal, and the offer to undo the change before.
+    const toasts = this.store.getState().toasts.filter(({ tone }) => tone === 'info');
+    this.store.setState({ history, toasts });
+    const others = documentDifferences(before.present.document, history.present.document, names);
+    if (others.length > 0) this.toast('side-effect', describeSideEffects(others, before.present));
+  }
+
+  /** Brings the engine to a version at the time `at`. Other commands or captions keep what was computed before them; anything else needs a new run. */
+  private async show(
+    turn: QueuedRequest,
+    version: Version,
+    at: SimTime,
+  ): Promise<Result<unknown, RefusalReason>> {
+    const { document, original } = version;
+    const { title, shows, beats, commands } = document;
+    const state = this.store.getState();
+    if (!isDeepEqual({ ...state.scenario, title, shows, beats, commands }, document))
+      return this.open(turn, requestToRebuild(state, version, at));
+    if (!isDeepEqual(commands, state.commands)) {
+      const rewritten = await this.engine.rewrite(commands);
+      if (!rewritten.ok) return rewritten;
+      this.showCommands(rewritten.value);
     }
-    const { commands, untilUs } = changed.value;
-    const { commands: former, newest, versions, toasts } = this.store.getState();
+    if (!isDeepEqual({ ...state.scenario, commands }, document)) {
+      await this.engine.retell(document, traceKindsToKeep(document));
+      this.store.setState((now) => stateForEditedTexts(now, document));
+    }
+    // Copy the command list, so that everything derived from it is computed again: other commands count as the user's now.
+    if (original !== state.original) this.store.setState({ original, commands: [...commands] });
+    await this.run.travel(turn, at);
+    return ok(true);
+  }
+
+  private showCommands(changed: EditReply): void {
     this.keepInspection();
     // After an action, the Messages tool opens on that action's messages rather than on all.
     if (this.store.getState().tool !== 'messages') this.store.setState({ showsAllMessages: false });
-    // Dismiss the toasts about problems: an earlier refusal may no longer be true.
-    this.store.setState({ untilUs, toasts: toasts.filter(({ tone }) => tone !== 'problem') });
-    this.run.publisher.take(changed.value, null);
-    this.store.setState({
-      commands,
-      versions: historyAfterEdit(versions, step, { commands: former, newest }, commands),
-    });
+    this.store.setState({ untilUs: changed.untilUs });
+    this.run.publisher.take(changed, null);
+    this.store.setState({ commands: changed.commands });
     this.run.arrive();
-    return ok(true);
+  }
+
+  private refuse(reason: RefusalReason): Result<never, RefusalReason> {
+    this.toast('problem', reason);
+    return fail(reason);
   }
 
   /* ---- looking ---------------------------------------------------------------------------------------- */
@@ -443,12 +490,12 @@ export class Controller {
     this.refresh();
   }
 
-  toast(tone: 'info' | 'problem', text: RefusalReason, leadsTo?: PublishedDesignId): void {
+  toast(tone: Toast['tone'], text: RefusalReason, leadsTo?: PublishedDesignId): void {
     const id = this.nextToast++;
     this.store.setState((state) => ({
       toasts: [...state.toasts.slice(1 - TOASTS_MAX), { id, tone, text: tell(text), leadsTo }],
     }));
-    setTimeout(() => this.dismiss(id), tone === 'info' ? TOAST_MS : PROBLEM_MS);
+    setTimeout(() => this.dismiss(id), TOAST_MS[tone]);
   }
 
   dismiss(id: number): void {

@@ -1,4 +1,3 @@
-import { ok } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ExerciseFeedback } from '../../scenario/library/lessons/answer.ts';
 import {
@@ -7,6 +6,7 @@ import {
   commandsUpTo,
   type ExerciseButton,
 } from '../../scenario/library/lessons/switches.ts';
+import { setCommands } from './command-edits.ts';
 import type { Controller } from './controller.ts';
 import {
   updateLessonState,
@@ -63,10 +63,10 @@ export async function pressLessonSwitch(controller: Controller, pressed: Exercis
     'replays' in pressed
       ? [
           controller.seek(stop.at),
-          controller.rewrite('edit', () => ok(replayedCommands(pressed, lesson.run.commands, stop.at))),
+          setCommands(controller, replayedCommands(pressed, lesson.run.commands, stop.at)),
         ]
       : actionsOfButtonPress(pressed, frame, commands).map((action) =>
-          controller.act(action, { keeps: 'nothing', continues: 'always' }),
+          controller.act(action, { keeps: 'nothing', continues: 'always' }, press),
         ),
   );
   controller.play();

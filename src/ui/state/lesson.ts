@@ -164,7 +164,7 @@ export function lessonClosedAt(lesson: Lesson, at: SimTime): Lesson {
     0,
     timedLessonStopsOf(lesson).findLastIndex((stop) => stop.isKnown && stop.at <= at),
   );
-  return { ...lesson, isOpen: false, move: null, index };
+  return { ...lesson, isOpen: false, move: null, press: null, pace: [], index };
 }
 
 /** Closes the lesson and shows the full story view. A lesson that was playing to its next stop pauses where it is. */
@@ -177,8 +177,8 @@ export function exitLessonToFullView(store: Pick<RunStore, 'getState' | 'setStat
   });
 }
 
-export function isRunUnchanged(run: ScenarioDoc, { scenario, commands }: UiState): boolean {
-  return scenario === run && isDeepEqual(commands, run.commands);
+export function isRunUnchanged(run: ScenarioDoc, { history }: UiState): boolean {
+  return isDeepEqual(history?.present.document, run);
 }
 
 /** Closes the lesson if the user plays, seeks or acts by other means, since a lesson's sentence is true only at its stop. */
@@ -187,7 +187,7 @@ export function leaveLessonIfMoved(store: RunStore, before: UiState): void {
   const { lesson } = state;
   if (lesson?.isOpen !== true) return;
   const needsView = state.tool !== null || state.tradeOff !== null || brokenRuleOf(state.screen) !== null;
-  const hasActed = state.opening === null && state.commands !== before.commands;
+  const hasActed = state.history !== before.history && !isRunUnchanged(lesson.run, state);
   const hasMoved = lesson.move === null && (state.playing || state.cursor !== before.cursor);
   const isReplaced = lesson.move === null && state.opening !== null;
   if (needsView || isReplaced || ((hasActed || hasMoved) && !isUserActingInLesson(state)))

@@ -1,18 +1,21 @@
+import { US_PER_S } from '../../model/time.ts';
 import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
 import { withHeadlessEndTime } from './continuation.ts';
-import type { Page } from './page.ts';
+import { lessonClosedAt } from './lesson.ts';
 import { withBrokenRuleScreen, withHuntScreen } from './screen.ts';
 import type { BuilderStartingPoint, HuntRequest } from './screen.ts';
 import type { UiStore } from './store.ts';
 
+/** By default the scenario builder runs a scenario at least this far, since a shorter run has little to compare. */
+export const BUILDER_MOMENT_US = 10 * US_PER_S;
+
 /** Opens the scenario builder. Also clears the link back to the search for failures, which belongs to the run being left. */
-export function openBuilder(store: UiStore, from: BuilderStartingPoint): void {
-  store.setState({
-    screen: { kind: 'builder', from },
-    dialog: null,
-    huntLeft: null,
-    lesson: null,
-  });
+export function openBuilder(
+  store: UiStore,
+  from: BuilderStartingPoint,
+  moment = Math.max(BUILDER_MOMENT_US, Math.floor(store.getState().cursor)),
+): void {
+  store.setState({ screen: { kind: 'builder', from, moment }, dialog: null, huntLeft: null, lesson: null });
 }
 
 export function openLayoutComparison(store: UiStore, request: LayoutsRequest | null = null): void {
@@ -25,23 +28,27 @@ export function openLayoutComparison(store: UiStore, request: LayoutsRequest | n
 }
 
 /** Opens the comparison of cluster layouts, with the open scenario beside the three-zone and three-city presets. */
-export async function compareLayoutsWithOpenRun({
-  store,
-  engine,
-}: Pick<Page, 'store' | 'engine'>): Promise<void> {
-  openLayoutComparison(store, { of: [await engine.document(), 'three-zones', 'three-cities'], load: 'txn' });
+export function compareLayoutsWithOpenRun(store: UiStore): void {
+  const { history } = store.getState();
+  if (history !== null)
+    openLayoutComparison(store, {
+      of: [history.present.document, 'three-zones', 'three-cities'],
+      load: 'txn',
+    });
 }
 
 export function openFailureHunt(store: UiStore, request: HuntRequest): void {
-  store.setState(({ screen }) => ({ screen: withHuntScreen(screen, request), dialog: null }));
+  store.setState(({ screen, lesson, cursor }) => ({
+    screen: withHuntScreen(screen, request),
+    dialog: null,
+    lesson: lesson?.isOpen === true ? lessonClosedAt(lesson, cursor) : lesson,
+  }));
 }
 
 /** Starts a search for violations in the open scenario, including all its commands so far. */
-export async function huntFailuresInOpenScenario({
-  store,
-  engine,
-}: Pick<Page, 'store' | 'engine'>): Promise<void> {
-  openFailureHunt(store, { scenario: withHeadlessEndTime(await engine.document()) });
+export function huntFailuresInOpenScenario(store: UiStore): void {
+  const { history } = store.getState();
+  if (history !== null) openFailureHunt(store, { scenario: withHeadlessEndTime(history.present.document) });
 }
 
 /** Shows what breaks without `rule`; null returns to the run. */

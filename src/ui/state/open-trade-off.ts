@@ -7,10 +7,11 @@ export async function openTradeOffPlot(
   parts: TradeOffServices,
   { vary = '', point, at = null }: Partial<Viewpoint> = {},
 ): Promise<void> {
-  const { store, controller, engine } = parts;
+  const { store, controller } = parts;
   const asked: TradeOffState = { runner: null, plan: null, answers: [], chosen: null, sentence: '' };
   store.setState({ ...PAUSED, tradeOff: asked });
   const [{ TradeOffRunner }] = await Promise.all([import('./trade-off-runner.ts'), controller.settled()]);
-  const scenario = await engine.document();
-  if (store.getState().tradeOff === asked) await new TradeOffRunner(parts, scenario).begin(vary, point, at);
+  const { tradeOff, history } = store.getState();
+  if (tradeOff === asked && history !== null)
+    await new TradeOffRunner(parts, history.present).begin(vary, point, at);
 }

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 import { must } from '../../base/assert.ts';
 import type { Action } from '../../model/command.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
-import { applyClickedAction } from './apply-click.ts';
-import { redo, removeCommand, undo } from './command-edits.ts';
+import { applyActionKeepingScript, applyClickedAction } from './apply-click.ts';
+import { removeCommand } from './command-edits.ts';
 import { rerun } from './rerun.ts';
 import { NO_RUN } from './run-state.ts';
 import { loadedTestPage, NO_SERIES, flushPromises } from './testing.ts';
@@ -29,10 +29,10 @@ const REQUESTS = {
   play: async ({ controller }) => controller.play(),
   step: ({ controller }) => controller.step('event'),
   act: ({ controller }, n) => controller.act(put(`k${n}`)),
-  type: ({ controller }, n) => controller.actText(`put key=t${n} value=1`),
+  type: ({ controller }, n) => applyActionKeepingScript(controller, put(`t${n}`)),
   click: ({ controller }, n) => applyClickedAction(controller, put(`c${n}`)),
-  undo: ({ controller }) => undo(controller),
-  redo: ({ controller }) => redo(controller),
+  undo: ({ controller }) => controller.undo(),
+  redo: ({ controller }) => controller.redo(),
   rate: async ({ controller }, n) => controller.setRate(n + 1),
   rerun: ({ controller }, n) =>
     rerun(controller, ({ rules }) => ({ rules: { ...rules, off: [...rules.off, `R-${n}`] } })),
@@ -55,7 +55,7 @@ const REQUESTS = {
  * computes less.
  */
 function endOf({ store, engine, crashes, host }: TestPage) {
-  const { scenario, commands, versions, cursor, shownAt, playing, rate, pendingSeek, opening } =
+  const { scenario, commands, history, cursor, shownAt, playing, rate, pendingSeek, opening } =
     store.getState();
   expect({ pendingSeek, opening, crashes }).toEqual({ pendingSeek: null, opening: null, crashes: [] });
   expect([engine.at, shownAt, engine.commands, host.waiting !== null]).toEqual([
@@ -64,7 +64,12 @@ function endOf({ store, engine, crashes, host }: TestPage) {
     commands,
     playing,
   ]);
-  return [scenario?.seed, scenario?.rules, commands, versions.undo, versions.redo, cursor, playing, rate];
+  const { past, present, future } = must(history, 'a history');
+  expect({ ...scenario, commands }).toEqual(present.document);
+  const steps = [past, [present], future].map((versions) =>
+    versions.map(({ document }) => [document.seed, document.rules, document.commands]),
+  );
+  return [steps, cursor, playing, rate];
 }
 
 it('overlapping requests end as if they were made one after another', async () => {
@@ -114,9 +119,9 @@ it('removes the commands that were clicked, wherever an earlier removal has move
   expect(store.getState().commands).toEqual([{ at: 0, ...put('c') }]);
 });
 
-it('a refused rebuild finishes the seek that it has overtaken', async () => {
+it('a refused edit finishes the seek that it has overtaken', async () => {
   const { controller, store } = await slowPage();
-  await Promise.all([controller.seek(9 * S), controller.reopen(async () => ({ ok: false, error: 'no' }))]);
+  await Promise.all([controller.seek(9 * S), controller.edit(() => ({ ok: false, error: 'no' }))]);
   expect(store.getState()).toMatchObject({ cursor: 9 * S, pendingSeek: null });
 });
 

@@ -1,22 +1,17 @@
-import { addedCommandIndexes } from '../../scenario/document/commands.ts';
 import type { PathStepRef } from '../../scenario/library/paths.ts';
 import type { PageAddress } from '../../scenario/link/address.ts';
 import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
 import type { Result } from '../../base/result.ts';
-import { fail } from '../../base/result.ts';
 import type { Database } from '../../database/client.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { EngineCalls, SpareEngine } from '../../worker/protocol.ts';
-import { say, loadLanguage, storeLanguage } from '../strings/index.ts';
+import { loadLanguage, storeLanguage } from '../strings/index.ts';
 import type { Language } from '../strings/index.ts';
 import type { ThemeChoice } from '../theme/theme.ts';
 import { resolveTheme, storeThemeChoice } from '../theme/theme.ts';
 import type { Controller } from './controller.ts';
-import { isUserActingInLesson } from './lesson.ts';
-import { fetchOriginalScenario } from './original.ts';
 import type { UiStore } from './store.ts';
-import { lessonAddress, viewStateForLink } from './viewpoint.ts';
 
 /** What every pane gets from the page: the store, the controller, the engine, and the actions that also need the browser. */
 export interface Page {
@@ -37,7 +32,7 @@ export interface Page {
   openFragment(fragment: string): void;
   /** Opens a scenario and plays it from the start. With a `viewpoint`, it opens paused at that moment unless `play` is set. */
   openDocument(scenario: ScenarioDoc, viewpoint?: Viewpoint, play?: boolean): Promise<void>;
-  /** The link to this run at this moment with this selection. */
+  /** The link to what the screen shows. */
   link(): Promise<Result<string>>;
   linkTo(address: PageAddress): Promise<Result<string>>;
   /**
@@ -59,39 +54,6 @@ export interface Page {
   restart(): void;
   /** Stops the page and shows the crash alert, after a bug in Raftide. */
   crashed(error: unknown): void;
-}
-
-/** Returns the link that the "Copy link" button copies, from `#` on. */
-export async function linkForCopyButton({
-  controller,
-  engine,
-  store,
-}: Pick<Page, 'controller' | 'engine' | 'store'>): Promise<Result<string>> {
-  await controller.retelling;
-  // While the user is acting inside a lesson, link to the run with their commands, although a reload returns to the lesson's stop.
-  const step = isUserActingInLesson(store.getState()) ? null : lessonAddress(store.getState());
-  return step === null
-    ? makeLink(engine, store)
-    : (await import('../../scenario/link/address.ts')).writeAddress(step);
-}
-
-export async function makeLink(
-  engine: EngineCalls,
-  store: UiStore,
-  more: Partial<Viewpoint> = {},
-): Promise<Result<string>> {
-  if (store.getState().scenario === null) return fail(say.errors.notReady);
-  const viewpoint = { ...viewStateForLink(store.getState()), ...more };
-  const { runAddress, writeAddress } = await import('../../scenario/link/address.ts');
-  const runner = store.getState().tradeOff?.runner;
-  const scenario = runner?.scenario ?? (await engine.document());
-  const clicks = addedCommandIndexes(
-    scenario.commands,
-    store.getState().original ?? (await fetchOriginalScenario(scenario)),
-  );
-  // The link gets no fingerprint if the engine has crashed, or while a trade-off plot is open, when the engine holds another run.
-  const print = runner ? null : await engine.print(viewpoint.at ?? store.getState().newest).catch(() => null);
-  return writeAddress(runAddress(scenario, { ...viewpoint, clicks, ...runner?.viewpoint }, print));
 }
 
 /** Applies a theme to the page. With `keep`, the choice is saved for the next visit. */

@@ -1,26 +1,25 @@
-import { fail, ok } from '../../base/result.ts';
+import { ok } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TimerPreset } from '../../model/timers.ts';
+import { WHOLE_DOCUMENT } from '../../scenario/document/differences.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { expectedRecoveryTime } from '../narration/episode.ts';
-import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
-import { userCommandIndexesOf } from './original.ts';
+import { clicksOf, fetchOriginalScenario } from './original.ts';
 
 /** Rebuilds the open run with other settings or rules, and goes on from the same moment. All commands are kept. */
 export async function rerun(
   controller: Controller,
   change: (open: ScenarioDoc) => Partial<Pick<ScenarioDoc, 'config' | 'rules'>>,
 ): Promise<boolean> {
-  const loaded = await controller.reopen(async (state, at) => {
-    const { scenario, commands, versions, rate } = state;
-    if (scenario === null) return fail(say.errors.notReady);
-    const next = { ...scenario, commands, ...change(scenario) };
-    return ok({ scenario: next, at, ...userCommandIndexesOf(state), kept: { versions, rate } });
+  const done = await controller.edit(({ document, original }) => {
+    const changed = change(document);
+    // A story's captions were written for its own settings. Any other scenario's hold for whatever their author chooses.
+    const written = original.script === undefined ? { ...original, ...changed } : original;
+    return ok({ document: { ...document, ...changed }, original: written, names: Object.keys(changed) });
   });
-  if (!loaded.ok) controller.toast('problem', loaded.error);
-  return loaded.ok;
+  return done.ok;
 }
 
 /** The time allowed for a run to settle: long enough for a restarted process to catch up, with the shortened (non-production) timeouts. */
@@ -41,25 +40,23 @@ function quietFrom(scenario: ScenarioDoc, now: SimTime): SimTime {
   return Math.max(expectedRecoveryTime(past, scenario), (past.at(-1)?.at ?? 0) + SETTLED_US);
 }
 
-/**
- * Runs the scenario again with shortened or production timeouts, up to the matching moment. The undo history is cleared, since its commands
- * have times for the old timeouts.
- */
+/** Runs the scenario again with shortened or production timeouts, up to the matching moment. */
 export async function rerunWithTimerPreset(controller: Controller, timers: TimerPreset): Promise<void> {
-  const loaded = await controller.reopen(async (state, now) => {
+  await controller.edit(async (present) => {
     const { scaleTimeToTimers, withTimers } = await import('../../scenario/document/with-timers.ts');
-    const { scenario, commands, versions, rate } = state;
-    if (scenario === null) return fail(say.errors.notReady);
-    const open = { ...scenario, commands };
-    const next = withTimers(open, timers);
-    const opening = { scenario: next, ...userCommandIndexesOf(state) };
-    if (next === open) return ok({ ...opening, at: now, kept: { versions, rate } });
-    const shown = timers === 'real' ? Math.min(now, quietFrom(open, now)) : now;
-    const before = commands.length === scenario.commands.length ? skipped.get(scenario) : undefined;
-    const at =
-      scaleTimeToTimers(open, timers, shown) + (before !== undefined && now >= before.at ? before.us : 0);
-    skipped.set(next, { at, us: now - shown });
-    return ok({ ...opening, at });
+    const open = present.document;
+    const document = withTimers(open, timers);
+    const moment = (now: SimTime) => {
+      if (document === open) return now;
+      const shown = timers === 'real' ? Math.min(now, quietFrom(open, now)) : now;
+      const before = skipped.get(open);
+      const at =
+        scaleTimeToTimers(open, timers, shown) + (before !== undefined && now >= before.at ? before.us : 0);
+      skipped.set(document, { at, us: now - shown });
+      return at;
+    };
+    const original = await fetchOriginalScenario(document, clicksOf(present));
+    // Every time in the document is scaled.
+    return ok({ document, original, moment, names: [WHOLE_DOCUMENT] });
   });
-  if (!loaded.ok) controller.toast('problem', loaded.error);
 }

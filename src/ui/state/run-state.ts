@@ -28,8 +28,7 @@ import type { DraggedCommand } from './timeline-flags.ts';
 import type { TimeWindow } from './chart-window.ts';
 import type { CommandEpisode } from '../narration/episode.ts';
 import type { SpeedRange } from '../narration/pace.ts';
-import { EMPTY_EDIT_HISTORY } from './edit-history.ts';
-import type { Commands, EditHistory } from './edit-history.ts';
+import type { Commands } from './history.ts';
 import type { ExpandedRaftLog } from '../subjects/expanded-raft-log.ts';
 import type { DesignComparison } from '../subjects/design-comparison.ts';
 import type { TxnTimeline } from '../../model/txn-timeline.ts';
@@ -38,7 +37,8 @@ import type { ActionFormRequest } from '../offers/offer.ts';
 
 export interface Toast {
   readonly id: number;
-  readonly tone: 'info' | 'problem';
+  /** A `side-effect` says what else the last edit has changed, and offers to undo it. */
+  readonly tone: 'info' | 'side-effect' | 'problem';
   readonly text: string;
   /** The design whose "How it works" lessons the toast links to, after its text. */
   readonly leadsTo?: PublishedDesignId | undefined;
@@ -54,6 +54,7 @@ export type VariantProgress =
  * drawn by canvases that subscribe. `shown`, `shownAt` and `shownNewest` are copies of them for React, updated a few times a second.
  */
 export interface RunState extends DisplayChoices {
+  /** The document from which the engine built the run. It stays the same object while only `commands` change. */
   readonly scenario: ScenarioDoc | null;
   readonly title: string;
   readonly untilUs: SimTime;
@@ -64,9 +65,8 @@ export interface RunState extends DisplayChoices {
   readonly newest: SimTime;
   readonly shownNewest: SimTime;
   readonly marks: readonly TimeAxisMark[];
-  /** The run's commands, in order. A link carries these, but nothing of `versions`. */
+  /** The commands that the engine has, in order. */
   readonly commands: Commands;
-  readonly versions: EditHistory;
   /** The condition that a run-until search is waiting for; null if no search is under way. */
   readonly waiting: RunCondition | null;
   /** The command that is being dragged along the timeline; else null. */
@@ -98,8 +98,8 @@ export interface RunState extends DisplayChoices {
   /** The latest comparison of a design's run with its baseline. `isComparing` is true while one is being computed. */
   readonly comparison: DesignComparison | null;
   readonly isComparing: boolean;
-  /** The comparison with a variant of this run. `until` is the comparison's end time, as the user typed it. */
-  readonly variant: (VariantProgress & { readonly until: string; readonly stop: () => void }) | null;
+  /** The comparison with a variant of this run. */
+  readonly variant: (VariantProgress & { readonly stop: () => void }) | null;
   /** The time range that is being dragged over the chart. `rangeTable` has the metrics of the selected range. */
   readonly draggedRange: TimeRange | null;
   readonly rangeTable: RangeTable | null;
@@ -111,7 +111,7 @@ export interface RunState extends DisplayChoices {
   readonly console: TraceWindow | null;
   /** The data of the sorter's view; null until that view has been opened and fetched. */
   readonly sorter: SorterView | null;
-  /** The run that the captions were written for; null until it is known. */
+  /** The run that the captions were written for. */
   readonly original: OriginalScenario | null;
   /** The trace records from which the story's own picture is drawn. */
   readonly subjectRecords: readonly TraceRecord[];
@@ -173,7 +173,6 @@ export const NO_RUN: RunState = {
   shownNewest: 0,
   marks: [],
   commands: [],
-  versions: EMPTY_EDIT_HISTORY,
   waiting: null,
   draft: null,
   editing: null,

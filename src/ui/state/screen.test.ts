@@ -10,7 +10,7 @@ import {
 import type { Screen } from './screen.ts';
 
 const STEP: Screen = { kind: 'path', design: 'undo', step: 2, brokenRule: null };
-const BUILDER: Screen = { kind: 'builder', from: 'open-run' };
+const BUILDER: Screen = { kind: 'builder', from: 'open-run', moment: 0 };
 
 it.each([RUN_SCREEN, STEP])('mending a broken rule returns to the $kind', (screen) => {
   const broken = withBrokenRuleScreen(withBrokenRuleScreen(screen, 'R-SORT'), 'R-FLUSH-LEADER');

@@ -1,3 +1,4 @@
+import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
 import type { PathStepRef } from '../../scenario/library/paths.ts';
@@ -9,10 +10,6 @@ export type HuntRequest =
   | { readonly scenario: ScenarioDoc; readonly brokenRule?: string | undefined }
   | { readonly drawn: true };
 
-/**
- * The request to search generated scenarios for a failing run. Progress is kept per request object, so sharing this one lets a user leave
- * the search and resume it.
- */
 export const RANDOM_SCENARIO_HUNT: HuntRequest = { drawn: true };
 
 /** What the scenario builder starts from. `address` means the scenario of a link, which is still being opened. */
@@ -30,13 +27,16 @@ export type Screen =
   | { readonly kind: 'break'; readonly rule: string }
   /** A step of the course. */
   | (PathStepRef & { readonly kind: 'path'; readonly brokenRule: string | null })
-  | { readonly kind: 'builder'; readonly from: BuilderStartingPoint }
+  /** After every edit, the scenario builder runs the scenario again up to `moment`, or to its end if that is earlier. */
+  | { readonly kind: 'builder'; readonly from: BuilderStartingPoint; readonly moment: SimTime }
   /** The comparison of layouts. With a null request it shows the default presets; `address` means that a link's request is still being read. */
   | { readonly kind: 'layouts'; readonly request: LayoutsRequest | 'address' | null }
   /** A search for a run with a violation. Leaving the search returns to the screen `behind`. */
   | { readonly kind: 'hunt'; readonly request: HuntRequest; readonly behind: Screen };
 
 export const RUN_SCREEN: Screen = { kind: 'run' };
+
+export const BUILDER_LOADING_SCREEN: Screen = { kind: 'builder', from: 'address', moment: 0 };
 
 export function brokenRuleOf(screen: Screen): string | null {
   if ('brokenRule' in screen) return screen.brokenRule;
@@ -68,4 +68,9 @@ export function screenHidesRun({ kind }: Screen): boolean {
 
 export function withoutBrokenRuleScreen(screen: Screen): Screen {
   return brokenRuleOf(screen) === null ? screen : withBrokenRuleScreen(screen, null);
+}
+
+/** Returns the time up to which the scenario builder runs a document. */
+export function builderMomentOf(screen: Screen, { untilUs }: ScenarioDoc): SimTime {
+  return Math.min(screen.kind === 'builder' ? screen.moment : 0, untilUs);
 }

@@ -14,17 +14,21 @@ async function pageWithRun() {
     const engine: Pick<SpareEngine, 'load'> = { load: () => new Promise(() => {}) };
     return engine as SpareEngine;
   };
-  const page = { controller, startSpareEngine } as Page;
+  const page = { controller, startSpareEngine };
   const compare = (until: string, set: string[] = []) => {
     startComparison(page, scenario, { set, on: [], off: [], do: [] }, until);
     return store.getState().variant;
   };
-  return { compare, store, ended: () => owners.map(({ aborted }) => aborted) };
+  return { compare, controller, store, ended: () => owners.map(({ aborted }) => aborted) };
 }
 
-test.each(['soon', '0s', '9999s'])('a comparison until %s is refused', async (until) => {
+test.each([
+  ['soon', say.errors.unknownTime('soon')],
+  ['0s', say.errors.unknownTime('0s')],
+  ['700s', expect.stringMatching(/^700s is after the run’s end, at /)],
+])('a comparison until %s is refused', async (until, error) => {
   const { compare, ended } = await pageWithRun();
-  expect(compare(until)).toMatchObject({ stage: 'failed', error: say.errors.unknownTime(until) });
+  expect(compare(until)).toMatchObject({ stage: 'failed', error });
   expect(ended()).toEqual([]);
 });
 
@@ -42,14 +46,14 @@ test('a second comparison ends the engines of the first, which then cannot stop 
   compare('2s');
   first?.stop();
   expect(ended()).toEqual([true, true, false, false]);
-  expect(store.getState().variant).toMatchObject({ stage: 'running', until: '2s' });
+  expect(store.getState()).toMatchObject({ variant: { stage: 'running' }, comparedUntil: 2_000_000 });
 });
 
 test('a comparison ends when the commands change, and not when they are only copied', async () => {
-  const { compare, store } = await pageWithRun();
+  const { compare, controller, store } = await pageWithRun();
   compare('1s');
   store.setState({ commands: [] });
   expect(store.getState().variant).not.toBeNull();
-  store.setState({ commands: [{ at: 1, do: 'kill', process: 'store-1' }] });
+  await controller.act({ do: 'kill', process: 'store-1' });
   expect(store.getState().variant).toBeNull();
 });

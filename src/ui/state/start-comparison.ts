@@ -4,6 +4,7 @@ import { interactiveEndTime } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { applyVariantChanges, withRoomForCommands } from '../../scenario/document/variant.ts';
 import type { VariantChanges } from '../../scenario/document/variant.ts';
+import { seconds } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { compareRuns } from './comparison.ts';
 import type { Page } from './page.ts';
@@ -14,7 +15,7 @@ import type { VariantProgress } from './run-state.ts';
  * so it lasts until it is stopped, the commands change, or another run opens.
  */
 export function startComparison(
-  page: Page,
+  page: Pick<Page, 'controller' | 'startSpareEngine'>,
   scenario: ScenarioDoc,
   changes: VariantChanges,
   until: string,
@@ -28,20 +29,26 @@ export function startComparison(
     store.setState({ variant: null });
   };
   const show = (progress: VariantProgress) => {
-    if (!work.signal.aborted) store.setState({ variant: { ...progress, until, stop } });
+    if (!work.signal.aborted) store.setState({ variant: { ...progress, stop } });
   };
   store.signal.addEventListener('abort', stop);
-  store.subscribe(({ commands }, before) => {
-    if (commands !== before.commands && !isDeepEqual(commands, scenario.commands)) stop();
+  store.subscribe(({ history, commands }, before) => {
+    if (commands === before.commands || isDeepEqual(history?.present.document.commands, scenario.commands))
+      return;
+    // The comparison was made for other commands, whose effects may have needed less time.
+    if (!work.signal.aborted) store.setState({ comparedUntil: null });
+    stop();
   });
 
   const to = parseDuration(until);
   const variant = applyVariantChanges(scenario, changes);
   if (!variant.ok) return show({ stage: 'failed', error: tell(variant.error) });
-  if (to === null || to < 1 || to > interactiveEndTime(scenario))
-    return show({ stage: 'failed', error: say.errors.unknownTime(until) });
+  if (to === null || to < 1) return show({ stage: 'failed', error: say.errors.unknownTime(until) });
+  const end = interactiveEndTime(scenario);
+  if (to > end) return show({ stage: 'failed', error: say.compare.afterEnd(until, seconds(end)) });
   const fitting = withRoomForCommands(scenario, variant.value, to);
   if (!fitting.ok) return show({ stage: 'failed', error: tell(fitting.error) });
+  store.setState({ comparedUntil: to });
   show({ stage: 'running', done: 0 });
   void compareRuns(
     () => page.startSpareEngine(work.signal),

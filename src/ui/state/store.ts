@@ -13,6 +13,7 @@ import type { EmbedView } from './tools.ts';
 import { NO_RUN } from './run-state.ts';
 import type { RunState } from './run-state.ts';
 import type { TradeOffState } from './trade-off.ts';
+import type { History } from './history.ts';
 import type { Lesson } from './lesson.ts';
 
 /** What the key-range heatmap colours its cells by. */
@@ -41,6 +42,8 @@ export interface DiagramState {
 
 /** The page's whole state: that of the open run, and what outlasts a run. */
 export interface UiState extends RunState {
+  /** The user's work; null until a run is open. The run's fields follow its present version, and may be behind it. */
+  readonly history: History | null;
   readonly phase: 'loading' | 'ready' | 'crashed';
   /** The run that is being built and computed up to the time `to`. Meanwhile the page shows only what can be drawn from its scenario. */
   readonly opening: { readonly scenario: ScenarioDoc; readonly to: SimTime } | null;
@@ -69,6 +72,8 @@ export interface UiState extends RunState {
   readonly lesson: Lesson | null;
   /** The safety rule for which the two runs, with and without it, have been computed. */
   readonly pairedRule: string | null;
+  /** The failing run that the screen of a broken rule shows, and the moment of its violation; null until it is known. */
+  readonly brokenRun: { readonly document: ScenarioDoc; readonly at: SimTime } | null;
   readonly tradeOff: TradeOffState | null;
   /** The search for a failing run from which the open run came; else null. */
   readonly huntLeft: HuntRequest | null;
@@ -80,6 +85,8 @@ export interface UiState extends RunState {
   readonly dialog: DialogId | null;
   /** The flags by which the variant run differs from the open run, such as `--off R-SORT`. */
   readonly compared: string;
+  /** The time up to which the two runs were last compared; null before that. */
+  readonly comparedUntil: SimTime | null;
   /** True while the popover that asks for a run-until condition is open. */
   readonly untilOpen: boolean;
   readonly paletteOpen: boolean;
@@ -108,6 +115,7 @@ export type UiStore = StoreApi<UiState>;
 
 export const INITIAL_UI_STATE: UiState = {
   ...NO_RUN,
+  history: null,
   phase: 'loading',
   opening: null,
   playing: false,
@@ -121,6 +129,7 @@ export const INITIAL_UI_STATE: UiState = {
   hasLetterKeys: true,
   screen: RUN_SCREEN,
   pairedRule: null,
+  brokenRun: null,
   tradeOff: null,
   huntLeft: null,
   ruleLeft: null,
@@ -132,6 +141,7 @@ export const INITIAL_UI_STATE: UiState = {
   logFilter: { family: '', text: '', showsAll: false },
   dialog: null,
   compared: '',
+  comparedUntil: null,
   untilOpen: false,
   paletteOpen: false,
   language: 'en',

@@ -14,7 +14,7 @@ import { testFrame } from '../base/testing.ts';
 import { Controller } from './controller.ts';
 import type { PageEnvironment } from './page-environment.ts';
 import { createUiStore } from './store.ts';
-import type { Commands } from './edit-history.ts';
+import type { Commands } from './history.ts';
 
 const EVENT_US = 1_000;
 export const TEST_RUN_END_US = 120_000_000;

@@ -5,7 +5,7 @@ import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { tell } from '../strings/index.ts';
 import { firstViolations } from '../base/violations.ts';
-import { hasCustomLabel } from './command-labels.ts';
+import { hasCustomLabel } from '../narration/command-labels.ts';
 
 /** A flag above the timeline: a command, done or still to come, or an event that no command caused. */
 export interface TimelineFlag {

@@ -2,6 +2,7 @@ import { must } from '../../base/assert.ts';
 import { ok, type Result } from '../../base/result.ts';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import { crashedRunResults, type PointResults } from '../../model/trade-off.ts';
+import { WHOLE_DOCUMENT } from '../../scenario/document/differences.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { omitDefaults } from '../../scenario/document/omit-defaults.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
@@ -17,7 +18,7 @@ import { formatVary, parseVary, type VaryRequest } from '../../scenario/trade-of
 import { describeTradeOff } from '../narration/trade-off.ts';
 import { say } from '../strings/index.ts';
 import { RECORDED_RESULTS } from '../subjects/recorded.ts';
-import { userCommandIndexesOf } from './original.ts';
+import { clicksOf, fetchOriginalScenario } from './original.ts';
 import { WorkerPool, workerCountForCores, type JobWorker } from './pool.ts';
 import type { UiState } from './store.ts';
 import {
@@ -26,7 +27,7 @@ import {
   type TradeOffState,
   type TradeOffServices,
 } from './trade-off.ts';
-import { EMPTY_EDIT_HISTORY } from './edit-history.ts';
+import type { Version } from './history.ts';
 import type { SimTime } from '../../model/time.ts';
 
 /**
@@ -40,20 +41,21 @@ export class TradeOffRunner {
   private readonly recorded: VaryPlan | null;
   /** The point of the story's prerecorded trade-off plot whose run is already open when the plot opens. */
   private readonly resumed: PlannedChartPoint | undefined;
-  private readonly staged = new WeakSet<ScenarioDoc>();
+  /** Opening the points of one plot is one step of undo. */
+  private readonly gesture = {};
   private pool: WorkerPool<ScenarioDoc, PointResults> | null = null;
 
   constructor(
     private readonly parts: TradeOffServices,
-    open: ScenarioDoc,
+    present: Version,
   ) {
+    const open = present.document;
     const story = libraryDoc(open.id);
     const plan = story && planVary(story, [], { over: [] });
     this.recorded = plan?.ok === true ? plan.value : null;
     this.resumed = this.recorded?.points.find(({ run }) => isSameRun(run, open));
     this.scenario = (this.resumed && story) ?? open;
-    this.clicks =
-      this.resumed === undefined ? (userCommandIndexesOf(parts.store.getState()).clicks ?? []) : [];
+    this.clicks = this.resumed === undefined ? clicksOf(present) : [];
   }
 
   /** Opens the trade-off that `flags` describe. If a link's flags are invalid, its run stays open, with a warning. */
@@ -98,6 +100,11 @@ export class TradeOffRunner {
     };
   }
 
+  /** True if the version is the run of one of this plot's points. */
+  isStaged(version: Version | undefined): boolean {
+    return version?.gesture === this.gesture;
+  }
+
   plan(request: VaryRequest): Result<VaryPlan> {
     return planVary(this.scenario, this.clicks, request);
   }
@@ -134,23 +141,19 @@ export class TradeOffRunner {
    */
   async stage(point: PlannedChartPoint, linkedAt: SimTime | null = null): Promise<void> {
     const { controller } = this.parts;
-    const { run: scenario, clicks } = point;
+    const { run: document, clicks } = point;
     const dial = this.state?.plan?.dial;
-    const usualAt = dial ? TRADE_OFF_DIALS[dial].showsAt : Math.floor(scenario.untilUs / 2);
+    const usualAt = dial ? TRADE_OFF_DIALS[dial].showsAt : Math.floor(document.untilUs / 2);
     this.choose(point);
-    this.staged.add(scenario);
-    const loaded = await controller.reopen(async ({ rate, commands, versions }, moment) => {
-      const now = linkedAt ?? moment;
+    const moment = (playhead: SimTime) => {
+      const now = linkedAt ?? playhead;
       // At the very start or end of a run there is nothing to see, so open it at a default time instead.
-      const at = now > 0 && now < scenario.untilUs ? now : usualAt;
-      return ok({
-        scenario,
-        at,
-        clicks,
-        kept: { rate, versions: isDeepEqual(commands, scenario.commands) ? versions : EMPTY_EDIT_HISTORY },
-      });
+      return now > 0 && now < document.untilUs ? now : usualAt;
+    };
+    await controller.edit(async () => {
+      const original = await fetchOriginalScenario(document, clicks);
+      return ok({ document, original, moment, names: [WHOLE_DOCUMENT], gesture: this.gesture });
     });
-    if (!loaded.ok) controller.toast('problem', loaded.error);
   }
 
   /** The state of this runner's trade-off plot in the store; null once the user has left the plot. */
@@ -171,11 +174,9 @@ export class TradeOffRunner {
    * True if the user has left the trade-off plot, by playing, acting, or opening another screen or a run that is not one of the plot's
    * points.
    */
-  private isLeft({ playing, screen, scenario, commands }: UiState, before: UiState): boolean {
-    if (playing || screen.kind !== 'run' || scenario === null) return true;
-    return scenario === before.scenario
-      ? !isDeepEqual(commands, before.commands)
-      : !this.staged.has(scenario);
+  private isLeft({ playing, screen, history }: UiState, before: UiState): boolean {
+    const isEdited = history !== before.history && !this.isStaged(history?.present);
+    return playing || screen.kind !== 'run' || isEdited;
   }
 
   /**

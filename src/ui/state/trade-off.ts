@@ -19,7 +19,7 @@ export interface TradeOffState {
   readonly sentence: string;
 }
 
-export type TradeOffServices = Pick<Page, 'store' | 'controller' | 'engine' | 'startJobWorker'>;
+export type TradeOffServices = Pick<Page, 'store' | 'controller' | 'startJobWorker'>;
 
 /** Closes the trade-off plot. The run that is shown stays open. */
 export function leaveTradeOff(store: UiStore): void {

@@ -19,15 +19,18 @@ import { isSinglePaneEmbed } from './tools.ts';
  * recipient would get by default.
  */
 export function viewStateForLink(state: UiState, usualView = initialStageView(state.scenario)): Viewpoint {
-  const { cursor, selection, tool, compared, crash, screen } = state;
+  const { cursor, opening, pendingSeek, selection, tool, compared, comparedUntil, crash, screen } = state;
+  const at = Math.round(opening?.to ?? pendingSeek?.to ?? cursor);
   const brokenRule = brokenRuleOf(screen);
+  const isCompared = tool === 'variant' && compared !== '';
   // While the user is acting inside a lesson, the run is no longer at one of its stops, so the link names none.
   const lesson = isUserActingInLesson(state) ? null : lessonIfOpen(state);
   return {
-    at: cursor === 0 ? null : Math.round(cursor),
+    at: at === 0 ? null : at,
     // A selected message is short-lived, so only the link of a crash keeps that selection, which may be the crash's cause.
     selection: crash === null && selection?.startsWith('message:') === true ? null : selection,
-    ...(tool === 'variant' && compared !== '' && { versus: compared }),
+    ...(isCompared && { versus: compared }),
+    ...(isCompared && comparedUntil !== null && { comparedUntil }),
     ...(tool === null ? { look: lesson === null ? 'story' : 'lesson' } : { look: 'instruments', tool }),
     ...(lesson !== null && stopOf(lesson)),
     ...wayBackOf(state),
@@ -78,12 +81,12 @@ function stopOf(lesson: Lesson): Pick<Viewpoint, 'at' | 'stop'> {
 }
 
 /**
- * Returns the address of the open lesson, for a step of the course or "Explain this screen"; null once its run has been changed outside the
- * lesson, or is compared with another.
+ * Returns the address of the open lesson, for a step of the course or "Explain this screen"; null once its run has been changed, or is
+ * compared with another.
  */
 export function lessonAddress(state: UiState): PageAddress | null {
   const { screen, lesson } = state;
-  if (lesson === null || state.tool === 'variant') return null;
+  if (lesson === null || state.tool === 'variant' || isUserActingInLesson(state)) return null;
   if (!lesson.isOpen && !isRunUnchanged(lesson.run, state)) return null;
   const viewpoint = lesson.isOpen
     ? { ...NO_VIEWPOINT, ...stopOf(lesson) }

@@ -4,7 +4,6 @@ import type { ReactNode } from 'react';
 import { formatTimeToMs } from '../../model/time.ts';
 import { firstTrueKey } from '../base/first-true.ts';
 import { canContinueRun } from '../base/playable.ts';
-import { undoCommandEpisode } from '../state/command-edits.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { PLAYBACK_RATE_MAX } from '../state/rates.ts';
 import type { UiState } from '../state/store.ts';
@@ -14,6 +13,7 @@ import { hasDock, showTool, showView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { lazyWithPrefetch } from '../widgets/lazy-with-prefetch.ts';
 import { TimerPresetButton } from '../widgets/timer-preset-button.tsx';
+import { UndoButtons } from '../widgets/undo-buttons.tsx';
 import { useHasFirstRunOpened } from './use-has-opened.ts';
 
 const BreakOffer = lazyWithPrefetch(async () => (await import('./break-rule-buttons.tsx')).BreakRuleButtons);
@@ -103,7 +103,7 @@ export function MessageFlowButton({ state, narrative }: Sentence) {
   );
 }
 
-/** Buttons for what the story's sentence describes: break its rule, skip its slow motion, replay it, or undo it. */
+/** Buttons for what the story's sentence describes: break its rule, skip its slow motion, or replay it. Undo and Redo stand with them. */
 export function NarrationButtons({ state, narrative, withFlow = true }: Sentence & { withFlow?: boolean }) {
   const { controller } = usePage();
   const hasOpened = useHasFirstRunOpened();
@@ -123,11 +123,7 @@ export function NarrationButtons({ state, narrative, withFlow = true }: Sentence
           </button>
         )}
       {withFlow && <MessageFlowButton state={state} narrative={narrative} />}
-      {episode?.isMine === true && (
-        <button type="button" className="btn" onClick={() => void undoCommandEpisode(controller, episode)}>
-          {words.undo}
-        </button>
-      )}
+      {state.tool !== 'script' && <UndoButtons isBrief />}
       {frame !== null && canContinueRun(frame) && (
         <button
           type="button"

@@ -5,7 +5,7 @@ import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { replaceNodeIds } from '../base/cause-text.ts';
 import { withZoneNames } from '../base/zone-name.ts';
-import { commandLabel } from '../state/command-labels.ts';
+import { commandLabel } from '../narration/command-labels.ts';
 import { useUi } from '../state/context.ts';
 import { timelineFlagsOf } from '../state/timeline-flags.ts';
 import type { DraggedCommand, TimelineFlag } from '../state/timeline-flags.ts';

@@ -12,7 +12,7 @@ const GENERATIONS = ['batch-tso', 'hlc'] as const;
  */
 export const TimestampSourceSwitch = memo(function TimestampSourceSwitch() {
   const { controller } = usePage();
-  const config = useUi(({ opening, scenario }) => (opening?.scenario ?? scenario)?.config);
+  const config = useUi(({ opening, history }) => (opening?.scenario ?? history?.present.document)?.config);
   const words = say.story.clocks;
   if (config === undefined) return null;
   const choose = async (generation: (typeof GENERATIONS)[number]) => {

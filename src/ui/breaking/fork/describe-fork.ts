@@ -14,7 +14,7 @@ import type { Ts } from '../../../model/ts.ts';
 import { matchViolation } from '../../../model/words/violations/cases.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../../scenario/document/document.ts';
 import { withZoneNames } from '../../base/zone-name.ts';
-import { commandLabel } from '../../state/command-labels.ts';
+import { commandLabel } from '../../narration/command-labels.ts';
 import { forkEn, type ForkStrings } from '../../strings/en/fork/index.ts';
 import type { ForkFormatters } from '../../strings/fork-strings.ts';
 import { lazyStrings, tell } from '../../strings/index.ts';

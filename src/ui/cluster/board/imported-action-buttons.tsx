@@ -62,7 +62,7 @@ export function ImportedClusterActionButtons() {
       <button
         type="button"
         className="story-verb max-sm:hidden!"
-        onClick={() => void compareLayoutsWithOpenRun(page)}
+        onClick={() => compareLayoutsWithOpenRun(page.store)}
       >
         <b>{say.layouts.tryEveryFailure}</b>
       </button>

@@ -4,6 +4,8 @@ export const userActionStringsEn = {
     title: 'Commands',
     placeholder: 'Search, or type an action such as splitRegion region=3',
     none: 'Nothing matches.',
+    redundant: 'That would change nothing.',
+    noRun: 'This screen has no run to act on.',
     run: (text: string) => `Run “${text}”`,
     groups: {
       selection: 'The selection',

@@ -7,8 +7,6 @@ export const builderStringsEn = {
     makeYourOwn: 'Make your own',
     startFrom: 'Start from…',
     emptyCluster: 'Empty cluster',
-    undo: 'Undo',
-    redoEdit: 'Redo',
     showJson: 'Show the JSON',
     json: 'Scenario document',
     jsonIntro: (file: string) =>
@@ -154,16 +152,6 @@ export const builderStringsEn = {
     runShorter: 'Run less far',
     addCaption: 'Add a caption',
     watch: 'Watch it',
-    also: {
-      'bank-chosen':
-        'A reader reads a bank’s accounts, so the load is now “Bank transfers”. Undo takes that back.',
-      'bank-added': 'A reader reads a bank’s accounts, so a bank now runs beside this scenario’s own load.',
-      'readers-moved': 'The readers of that zone have moved to the first zone.',
-      'readers-widened':
-        'The new bank lacks some accounts. Readers that asked for them now read any of its own.',
-      'clients-moved': 'The clients were in that city, so they now run in the nearest surviving zone.',
-      'commands-dropped': 'The commands for that reader were removed with it.',
-    },
     why: {
       limit: 'That is beyond the limits of a scenario.',
       'last-zone': 'A cluster needs at least one zone.',

@@ -39,6 +39,7 @@ export const compareStringsEn = {
       set: (value: string) => value,
       do: (value: string) => value,
     },
+    afterEnd: (until: string, end: string) => `${until} is after the run’s end, at ${end}.`,
     until: 'Up to',
     run: 'Compare',
     stop: 'Stop',

@@ -20,7 +20,7 @@ export const helpDialogStringsEn = {
       glossary: 'glossary',
       author: 'script and captions',
       until: 'run until something happens',
-      undo: 'undo what was done to the run',
+      undo: 'undo the last change',
       redo: 'redo what was undone',
       back: 'step back',
       sentences: 'the sentence before, and the next',

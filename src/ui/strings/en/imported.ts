@@ -1,10 +1,9 @@
 import { formatMib } from '../../../dump/words/format.ts';
 import { formatCount, formatLongDuration, sentenceCase, secondsWithTenths } from '../format.ts';
 import { marked } from '../marked.ts';
+import { list } from './list.ts';
 
 const some = (amount: number, noun: string) => `${formatCount(amount)} ${noun}${amount === 1 ? '' : 's'}`;
-const list = (items: readonly string[]) =>
-  items.length === 1 ? items.join('') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
 const are = (amount: number) => (amount === 1 ? 'is' : 'are');
 const after = (cause: string | null, link: string, rest: string) =>
   cause === null ? sentenceCase(rest) : `${cause}${link}${rest}`;

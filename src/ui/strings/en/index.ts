@@ -33,6 +33,7 @@ import { storyResultStringsEn } from './result.ts';
 import { linkAndFileStringsEn } from './share.ts';
 import { shareDialogStringsEn } from './sharing.ts';
 import { appShellStringsEn } from './shell.ts';
+import { sideEffectStringsEn } from './side-effects.ts';
 import { storyGalleryStringsEn } from './stories.ts';
 import { storyViewStringsEn } from './story.ts';
 import { streamingStringsEn } from './streams.ts';
@@ -77,6 +78,7 @@ export const en = {
   ...linkAndFileStringsEn,
   ...shareDialogStringsEn,
   ...appShellStringsEn,
+  ...sideEffectStringsEn,
   ...storyGalleryStringsEn,
   ...storyViewStringsEn,
   ...streamingStringsEn,

@@ -275,7 +275,6 @@ export const stageStringsEn = {
     },
     skip: 'Skip',
     next: 'Next',
-    undo: 'Undo',
     replay: 'Replay',
     keepRunning: 'Keep running',
     compareWays: 'Compare methods',

@@ -105,7 +105,6 @@ export const storyGalleryStringsEn = {
     rebindCaption: (number: number) => `Rebind caption ${number}`,
     remove: (number: number) => `Remove caption ${number}`,
     removeAll: 'Remove all',
-    restore: 'Undo removal',
     points: 'Points at',
     nothing: 'Nothing',
     parts: {
@@ -130,6 +129,8 @@ export const storyGalleryStringsEn = {
     },
     addButton: 'Add caption',
     badMoment: (words: string, until: string) => `${words} is not a moment between 0 and ${until}`,
+    longCaption: (length: number, most: number) =>
+      `A caption has at most ${most} characters, and this one has ${length}.`,
     emptyCaption: 'A caption needs words.',
     emptyTitle: 'A story needs a title.',
   },

@@ -8,8 +8,6 @@ export const builderStringsZh: TranslationOf<typeof english> = {
     makeYourOwn: '自己动手',
     startFrom: '起点…',
     emptyCluster: '空集群',
-    undo: '撤销',
-    redoEdit: '重做',
     showJson: '查看 JSON',
     json: '场景文档',
     jsonIntro: (file) => `只列出与默认值不同的部分。可以把文件拖到本页面，或运行：raftide run ${file}`,
@@ -138,14 +136,6 @@ export const builderStringsZh: TranslationOf<typeof english> = {
     runShorter: '运行更短',
     addCaption: '添加字幕',
     watch: '观看',
-    also: {
-      'bank-chosen': '读客户端需要读取银行账户，所以负载已改为“银行转账”。撤销即可恢复。',
-      'bank-added': '读客户端需要读取银行账户，所以在此场景自带的负载之外增加了银行转账。',
-      'readers-moved': '该可用区的读客户端已移到第一个可用区。',
-      'readers-widened': '新的转账负载缺少部分账户，原先读取这些账户的客户端已改为读取任意账户。',
-      'clients-moved': '客户端原本位于该城市，现已改到幸存的最近可用区。',
-      'commands-dropped': '针对该读客户端的命令已一并移除。',
-    },
     why: {
       limit: '这超出了场景的限制。',
       'last-zone': '集群至少需要一个可用区。',

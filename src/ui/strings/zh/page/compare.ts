@@ -41,6 +41,7 @@ export const compareStringsZh: TranslationOf<typeof english> = {
       set: (value) => value,
       do: (value) => value,
     },
+    afterEnd: (until, end) => `${until} 晚于运行的结束时刻 ${end}。`,
     until: '直到',
     run: '比较',
     stop: '停止',

@@ -21,7 +21,7 @@ export const helpDialogStringsZh: TranslationOf<typeof english> = {
       glossary: '术语表',
       author: '脚本与字幕',
       until: '运行到满足条件为止',
-      undo: '撤销对运行所做的操作',
+      undo: '撤销上一次更改',
       redo: '重做已撤销的操作',
       back: '后退一步',
       sentences: '上一句、下一句',

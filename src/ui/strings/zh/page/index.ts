@@ -30,6 +30,7 @@ import { helpDialogStringsZh } from './guide.ts';
 import { storyResultStringsZh } from './result.ts';
 import { linkAndFileStringsZh } from './share.ts';
 import { appShellStringsZh } from './shell.ts';
+import { sideEffectStringsZh } from './side-effects.ts';
 import { storyGalleryStringsZh } from './stories.ts';
 import { storyViewStringsZh } from './story.ts';
 import { timeControlStringsZh } from './time.ts';
@@ -42,6 +43,7 @@ import { transactionStringsZh } from './transactions.ts';
 /** The page's strings in Simplified Chinese. Terms that Chinese engineers use in English (Region, leader, resolved ts …) are not translated. */
 export const zh: Strings = {
   ...appShellStringsZh,
+  ...sideEffectStringsZh,
   ...clusterMapStringsZh,
   ...designLessonStringsZh,
   ...tradeOffStringsZh,

@@ -263,7 +263,6 @@ export const stageStringsZh: TranslationOf<typeof english> = {
     },
     skip: '跳过',
     next: '下一步',
-    undo: '撤销',
     replay: '重播',
     keepRunning: '继续运行',
     compareWays: '对比恢复方式',

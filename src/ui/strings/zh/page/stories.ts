@@ -114,7 +114,6 @@ export const storyGalleryStringsZh: TranslationOf<typeof english> = {
     rebindCaption: (number) => `重新绑定字幕 ${number}`,
     remove: (number) => `删除字幕 ${number}`,
     removeAll: '全部删除',
-    restore: '撤销删除',
     points: '指向',
     nothing: '无',
     parts: {
@@ -138,6 +137,7 @@ export const storyGalleryStringsZh: TranslationOf<typeof english> = {
     },
     addButton: '添加字幕',
     badMoment: (words, until) => `${words} 不是 0 到 ${until} 之间的时刻`,
+    longCaption: (length, most) => `字幕最多 ${most} 个字符，这条有 ${length} 个。`,
     emptyCaption: '字幕不能为空。',
     emptyTitle: '故事需要标题。',
   },

@@ -1,11 +1,11 @@
 import { findFault } from '../../faults/index.ts';
 import { actionStatement } from '../../model/actions/index.ts';
-import { formatTimeToMs, type SimTime } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
 import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { say, tell } from '../strings/index.ts';
-import type { AbandonedBranch, Commands } from './edit-history.ts';
-import { firstBranchCommand } from './edit-history.ts';
+
+type Commands = readonly ScenarioCommand[];
 
 /** Describes a command in plain language: `transfer the leader of Region 2 to store 3`. */
 export function describeCommand(command: ScenarioCommand): string {
@@ -49,12 +49,4 @@ export function playButtonLabel(commands: Commands, from: SimTime, to: SimTime):
     (command) => command.at > from && command.at <= to && !isContinueRunCommand(command),
   );
   return next === undefined ? say.lesson.go : commandLabel(next, commands);
-}
-
-/** Describes what an abandoned list of commands (a branch) does that the present run does not. */
-export function describeBranch(branch: AbandonedBranch, now: Commands): string {
-  const own = firstBranchCommand(branch, now);
-  return own === null
-    ? say.timeline.branchWithout
-    : say.timeline.branchWith(commandLabel(own, branch.commands), formatTimeToMs(own.at));
 }

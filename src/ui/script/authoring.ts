@@ -16,6 +16,7 @@ import {
 } from '../../scenario/document/captions.ts';
 import { userAddedPredicate } from '../../scenario/document/commands.ts';
 import type { CaptionSpec, ScenarioDoc } from '../../scenario/document/document.ts';
+import { LIMITS } from '../../scenario/document/limits.ts';
 import { parseEditedScenario } from '../../scenario/document/parse.ts';
 import { omitDefaults } from '../../scenario/document/omit-defaults.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
@@ -23,7 +24,9 @@ import { SELECTION_PATTERN } from '../../scenario/link/viewpoint.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
 import { hasWaterfallChart, messageOfRef, processOfRef, regionOfRef } from '../base/refs.ts';
 import { traceNarrationStart } from '../narration/caption-validity.ts';
-import type { UiState } from './store.ts';
+import type { Version } from '../state/history.ts';
+import type { UiState } from '../state/store.ts';
+import { say } from '../strings/index.ts';
 
 /** The texts of a scenario: its title, description and captions. None of them affects the simulation. */
 export type ScenarioTexts = Pick<ScenarioDoc, 'title' | 'shows' | 'beats'>;
@@ -108,7 +111,7 @@ function patternOf(event: TraceEvent): EventPattern {
   return 'process' in event && kind !== 'owner.elected' ? { kind, process: event.process } : { kind };
 }
 
-/** Inserts a new or restored caption before the first caption that is known to come later. */
+/** Inserts a caption before the first caption that is known to come later. */
 export function insertCaption(
   beats: readonly CaptionSpec[],
   added: Omit<CaptionSpec, 'id'> & { readonly id?: string },
@@ -134,24 +137,18 @@ export function withCaptionTriggerChanged(
   return { ...telling, beats: insertCaption(others, { ...beat, on }, at, marks) };
 }
 
-/**
- * Applies a change to a caption, dropping an empty `points` or `button`. Timed captions are sorted again; captions that wait for an event
- * keep their positions.
- */
+/** Applies a change to a caption's texts or target, dropping an empty `points` or `button`. */
 export function withEditedCaption(
   telling: ScenarioTexts,
   id: string,
-  change: Partial<CaptionSpec>,
+  change: Partial<Omit<CaptionSpec, 'id' | 'on'>>,
 ): ScenarioTexts {
   const beats = telling.beats.map((beat): CaptionSpec => {
     if (beat.id !== id) return beat;
     const { points = '', button = '', ...rest } = { ...beat, ...change };
     return { ...rest, ...(points !== '' && { points }), ...(button !== '' && { button }) };
   });
-  const timed = beats
-    .filter(({ on }) => 'at' in on)
-    .sort((a, b) => (captionTimeOf(a, []) ?? 0) - (captionTimeOf(b, []) ?? 0));
-  return { ...telling, beats: beats.map((beat) => ('at' in beat.on ? (timed.shift() ?? beat) : beat)) };
+  return { ...telling, beats };
 }
 
 /**
@@ -170,21 +167,27 @@ export function captionTargetOf(selection: EntityRef | null): EntityRef | undefi
   return selection.replace(/^capture:/, 'process:');
 }
 
-/** Returns the captions that an author starts from. A library story's captions are included only as far as they are valid for this run. */
+/**
+ * Returns the captions that an author starts from. A library story's captions are left out from where the run is known to differ from the
+ * story's. A caption whose event has not been computed yet may still come before that.
+ */
 export function editableCaptionsOf({
-  scenario,
-  original,
-  commands,
+  history,
   marks,
-}: Pick<UiState, 'scenario' | 'original' | 'commands' | 'marks'>): readonly CaptionSpec[] {
-  if (scenario === null || original === null) return scenario?.beats ?? [];
-  const until = traceNarrationStart(original, scenario, commands);
-  if (until === Infinity) return scenario.beats;
-  const borrowed = new Set(libraryDoc(scenario.id)?.beats.map(({ caption }) => caption));
-  return scenario.beats.filter(
-    (beat) =>
-      isAddedCaption(beat) || !borrowed.has(beat.caption) || (captionTimeOf(beat, marks) ?? Infinity) < until,
-  );
+  newest,
+}: Pick<UiState, 'history' | 'marks' | 'newest'>): readonly CaptionSpec[] {
+  if (history === null) return [];
+  const { document, original } = history.present;
+  const until = traceNarrationStart(original, document, document.commands);
+  if (until === Infinity) return document.beats;
+  const borrowed = new Set(libraryDoc(document.id)?.beats.map(({ caption }) => caption));
+  let previous = 0;
+  return document.beats.filter((beat) => {
+    // Captions are listed in order, so one that still waits for its event comes no earlier than the one before it.
+    const earliest = captionTimeOf(beat, marks) ?? Math.max(previous, newest);
+    previous = earliest;
+    return isAddedCaption(beat) || !borrowed.has(beat.caption) || earliest < until;
+  });
 }
 
 /**
@@ -193,12 +196,12 @@ export function editableCaptionsOf({
  */
 export function moveCaptionsBeforeUserActions(
   beats: readonly CaptionSpec[],
-  { original, commands }: Pick<UiState, 'original' | 'commands'>,
+  { original, document }: Pick<Version, 'original' | 'document'>,
 ): readonly CaptionSpec[] {
-  const clicked = new Set(commands.filter(userAddedPredicate(original)).map(({ at }) => at));
+  const clicked = new Set(document.commands.filter(userAddedPredicate(original)).map(({ at }) => at));
   return beats.map((beat) => {
     const { id, on } = beat;
-    const isOlder = original?.beats.some((old) => old.id === id && isDeepEqual(old.on, on)) === true;
+    const isOlder = original.beats.some((old) => old.id === id && isDeepEqual(old.on, on));
     return isOlder && 'at' in on && on.at > 0 && clicked.has(on.at)
       ? { ...beat, on: { at: on.at - 1 } }
       : beat;
@@ -207,6 +210,8 @@ export function moveCaptionsBeforeUserActions(
 
 /** Returns the scenario with other texts; fails with a one-line message if the result is not a valid document. */
 export function withScenarioTexts(scenario: ScenarioDoc, telling: ScenarioTexts): Result<ScenarioDoc> {
+  const long = telling.beats.find(({ caption }) => caption.length > LIMITS.textChars);
+  if (long !== undefined) return fail(say.author.longCaption(long.caption.length, LIMITS.textChars));
   const next = { ...scenario, ...telling };
   const read = parseEditedScenario(omitDefaults(next));
   return read.ok ? ok(next) : fail(read.error);

@@ -12,7 +12,8 @@ import {
   insertCaption,
   withCaptionTriggerChanged,
 } from './authoring.ts';
-import { INITIAL_UI_STATE } from './store.ts';
+import { historyOf } from '../state/history.ts';
+import { INITIAL_UI_STATE } from '../state/store.ts';
 
 const RECORDS: readonly TraceRecord[] = [2, 3, 2, 3, 2].map((region, n) => ({
   n,
@@ -96,12 +97,13 @@ describe('captions', () => {
     const story = libraryDoc('first-light');
     if (story === null) throw new Error('no story');
     const scenario = { ...story, beats: [...story.beats, late] };
-    const state = { scenario, original: scenario, commands: story.commands, marks: [] };
-    expect(editableCaptionsOf(state)).toEqual(scenario.beats);
-    const commands = [{ at: 9_000, do: 'kill', process: 'store-1' } as const];
-    expect(editableCaptionsOf({ ...state, commands })).toEqual([story.beats[0], late]);
+    const listed = (document: typeof scenario) =>
+      editableCaptionsOf({ history: historyOf(document, scenario), marks: [], newest: 9_000 });
+    expect(listed(scenario)).toEqual(scenario.beats);
+    const clicked = { ...scenario, commands: [{ at: 9_000, do: 'kill', process: 'store-1' } as const] };
+    expect(listed(clicked)).toEqual([story.beats[0], late]);
     const after = { ...late, id: 'written-after-the-click' };
-    expect(moveCaptionsBeforeUserActions([late, after], { ...state, commands })).toEqual([
+    expect(moveCaptionsBeforeUserActions([late, after], { document: clicked, original: scenario })).toEqual([
       { ...late, on: { at: 8_999 } },
       after,
     ]);
@@ -125,6 +127,9 @@ describe('captions', () => {
       shows: '',
       beats: [{ ...early, caption: 'x'.repeat(3_000) }],
     });
-    expect(long).toMatchObject({ ok: false, error: expect.stringContaining('2000 characters') });
+    expect(long).toMatchObject({
+      ok: false,
+      error: 'A caption has at most 2000 characters, and this one has 3000.',
+    });
   });
 });

@@ -1,0 +1,126 @@
+import { expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
+import { applyEdit, type ScenarioEdit } from '../../src/scenario/builder/edits.ts';
+import { editableCopy, newScenario, presetScenario } from '../../src/scenario/builder/presets.ts';
+import { roundTripUs } from '../../src/scenario/document/distances.ts';
+import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
+import { libraryDoc } from '../../src/scenario/library/index.ts';
+import { valueOf } from '../page/tab.ts';
+import { sideEffectsOf } from './side-effects.ts';
+
+const after = (start: ScenarioDoc, ...edits: readonly ScenarioEdit[]): ScenarioDoc =>
+  edits.reduce((scenario, edit) => valueOf(applyEdit(editableCopy(scenario, 'Mine'), edit)), start);
+const told = (before: ScenarioDoc, edit: ScenarioEdit) => sideEffectsOf(edit, before, after(before, edit));
+
+const FEED = { changefeed: 'cf-1' } as const;
+const plain = newScenario('');
+const five = after(
+  plain,
+  { do: 'addZone' },
+  { do: 'addZone' },
+  { do: 'leaders', zone: 'az-2' },
+  { do: 'addCommand', command: { at: 2 * US_PER_S, do: 'kill', process: 'store-4' } },
+  { do: 'addCommand', command: { at: 4 * US_PER_S, do: 'restart', process: 'store-4' } },
+);
+const tables = after(plain, { do: 'load', load: 'tables' });
+const guarded = after(
+  tables,
+  { do: 'redo', ...FEED, isOn: true },
+  { do: 'syncpoints', ...FEED, isOn: true },
+  { do: 'spans', ...FEED, value: 2 },
+);
+const placed = {
+  ...five,
+  cluster: {
+    ...five.cluster,
+    regions: Array.from({ length: 6 }, () => ({ voters: [1, 2, 3], leader: 2, mib: 1, keys: 1 })),
+  },
+};
+
+test.each<[string, ScenarioDoc, ScenarioEdit]>([
+  [
+    'That also removed “kill store 4” at 2.000 s and “restart store 4” at 4.000 s.',
+    five,
+    { do: 'removeServer', kind: 'store', index: 3 },
+  ],
+  [
+    'That also removed “leaders in”, and changed “kill store 4” at 2.000 s and “restart store 4” at 4.000 s.',
+    five,
+    { do: 'removeServer', kind: 'store', index: 1 },
+  ],
+  ['That also removed “leaders in”.', five, { do: 'addCity' }],
+  [
+    'That also changed the clients’ zone.',
+    after(plain, { do: 'addZone' }),
+    { do: 'removeZone', zone: 'az-1' },
+  ],
+  [
+    'That also removed the syncpoints of cf-1, and changed the spans of cf-1.',
+    guarded,
+    { do: 'target', ...FEED, target: 'mysql' },
+  ],
+  [
+    'That also removed the syncpoints of cf-1 and the redo log of cf-1.',
+    guarded,
+    { do: 'target', ...FEED, target: 'kafka' },
+  ],
+  [
+    'That also removed the table filter of cf-1.',
+    after(tables, { do: 'table', ...FEED, table: 'bank.audit', isOn: false }),
+    { do: 'load', load: 'bank' },
+  ],
+  ['That also changed the Regions’ placement.', placed, { do: 'regions', value: 7 }],
+  [
+    'That also removed 13 captions and the summary, and changed the title.',
+    must(libraryDoc('first-light'), 'a story'),
+    { do: 'addZone' },
+  ],
+])('%s', (line, before, edit) => expect(told(before, edit)).toBe(line));
+
+test('an edit that changes only what its control stands for says nothing', () => {
+  const cities = presetScenario('three-cities', '');
+  const quiet: readonly (readonly [ScenarioDoc, ScenarioEdit])[] = [
+    [plain, { do: 'addZone' }],
+    [plain, { do: 'addCity' }],
+    [plain, { do: 'addChangefeed' }],
+    [plain, { do: 'removeChangefeed', ...FEED }],
+    [plain, { do: 'addServer', kind: 'pd', zone: 'az-1' }],
+    [plain, { do: 'removeServer', kind: 'capture', index: 1 }],
+    [plain, { do: 'regions', value: 7 }],
+    [plain, { do: 'replicas', value: 1 }],
+    [plain, { do: 'threads', value: 3 }],
+    [plain, { do: 'reads', value: 50 }],
+    [plain, { do: 'load', load: 'tables' }],
+    [plain, { do: 'clients', zone: 'az-2' }],
+    [plain, { do: 'moveZone', zone: 'az-2', us: 30_000 }],
+    [plain, { do: 'targetDistance', us: 80_000 }],
+    [plain, { do: 'target', ...FEED, target: 'kafka' }],
+    [plain, { do: 'length', us: 90 * US_PER_S }],
+    [five, { do: 'moveCommand', index: 1, at: 5 * US_PER_S }],
+    [five, { do: 'removeCommand', index: 1 }],
+    [guarded, { do: 'redo', ...FEED, isOn: false }],
+    [guarded, { do: 'syncpoints', ...FEED, isOn: false }],
+    [cities, { do: 'addChangefeed' }],
+    [cities, { do: 'leaderCity', city: 'b' }],
+    [cities, { do: 'cityReplicas', city: 'a', value: 1 }],
+    [cities, { do: 'moveCity', city: 'b', us: 10_000 }],
+    [cities, { do: 'addServer', kind: 'store', zone: 'b1' }],
+  ];
+  expect(quiet.map(([before, edit]) => [edit.do, told(before, edit)])).toEqual(
+    quiet.map(([, edit]) => [edit.do, null]),
+  );
+});
+
+test('the redo log stays with a target that can be recovered from it', () => {
+  const [changefeed] = after(guarded, { do: 'target', ...FEED, target: 'mysql' }).cluster.changefeeds;
+  expect(changefeed?.redo).toEqual(must(guarded.cluster.changefeeds[0]?.redo, 'a redo log'));
+});
+
+test('a typed round trip stays when a zone moves, and the others follow', () => {
+  const typed = after(five, { do: 'distance', between: ['az-2', 'az-3'], us: 7 * US_PER_MS });
+  const moved = after(typed, { do: 'moveZone', zone: 'az-2', us: 40 * US_PER_MS });
+  expect(['az-1', 'az-3', 'az-4'].map((zone) => roundTripUs(moved, 'az-2', zone) / US_PER_MS)).toEqual([
+    40, 7, 40,
+  ]);
+});
