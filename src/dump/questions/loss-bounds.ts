@@ -35,22 +35,59 @@ export function stoppedRegionEstimator(
   if (!imported.whole.has('store') || replicas === null || holders.length < replicas) return null;
   const isCounted = holders.every((store) => store.replicas !== null);
   const all = isCounted ? Math.round(sum(holders, (store) => store.replicas ?? 0) / replicas) : 1;
-  const fatal = Math.ceil(replicas / 2);
   return (dying) => {
-    const gone = holders.filter((store) => dying.includes(store) || isStoreDead(store.id, imported));
-    const lost = sum(gone, (store) => store.replicas ?? 0);
-    // Each Region loses between `low` and `high` replicas, since a store holds at most one replica of a Region.
-    const low = Math.max(0, replicas - (holders.length - gone.length));
-    const high = Math.min(replicas, gone.length);
-    const bounded = (count: number): number => {
-      if (high < fatal) return 0;
-      return low >= fatal ? all : Math.min(all, Math.max(0, count));
-    };
-    const excess = lost - (fatal - 1) * all;
-    const least = bounded(isCounted ? Math.ceil(excess / (high - fatal + 1)) : 0);
-    const most = bounded(isCounted ? Math.floor((lost - low * all) / (fatal - low)) : 1);
-    return { least, most, all, even: bounded(excess), isCounted };
+    const isGone = (store: Store) => dying.includes(store) || isStoreDead(store.id, imported);
+    const gone = holders.filter(isGone).map((store) => store.replicas ?? 0);
+    const left = holders.filter((store) => !isGone(store)).map((store) => store.replicas ?? 0);
+    if (isCounted) return { ...countedBounds(gone, left, replicas, all), all, isCounted };
+    // A store holds at most one replica of a Region.
+    const fatal = Math.ceil(replicas / 2);
+    const least = Number(replicas - left.length >= fatal);
+    return { least, most: Number(gone.length >= fatal), all, even: least, isCounted };
   };
+}
+
+/**
+ * Returns the fewest and the most of `all` Regions that stop, given the replica counts of the stores that are `gone` and of those that are
+ * `left`. Some placement with these counts reaches each bound.
+ */
+export function countedBounds(
+  gone: readonly number[],
+  left: readonly number[],
+  replicas: number,
+  all: number,
+): Pick<StoppedRegionBounds, 'least' | 'most' | 'even'> {
+  const fatal = Math.ceil(replicas / 2);
+  // The stores report at different moments, so their counts may not add up.
+  const held = (counts: readonly number[]) => sum(counts, (count) => Math.min(count, all));
+  const lost = held(gone);
+  const slack = Math.abs(lost + held(left) - replicas * all);
+  // A store holds at most one replica of each Region, which bounds how many of its replicas belong to the stopped ones. Whatever keeps
+  // within these bounds can be dealt out in turn, so that no Region gets two replicas of one store.
+  const canStop = (stopped: number): boolean => {
+    const atLeast = (counts: readonly number[]) =>
+      sum(counts, (count) => Math.max(0, Math.min(count, all) - (all - stopped)));
+    const atMost = (counts: readonly number[]) => sum(counts, (count) => Math.min(count, stopped));
+    const fewestLost = Math.max(
+      atLeast(gone),
+      fatal * stopped,
+      lost - (fatal - 1) * (all - stopped),
+      replicas * stopped - atMost(left) - slack,
+    );
+    return fewestLost <= Math.min(atMost(gone), replicas * stopped - Math.max(0, atLeast(left) - slack));
+  };
+  const even = Math.min(all, Math.max(0, lost - (fatal - 1) * all));
+  // The possible numbers form an interval around `even`, whose ends are found by bisection.
+  const endBefore = (limit: number): number => {
+    let [possible, beyond] = [even, limit];
+    while (Math.abs(beyond - possible) > 1) {
+      const middle = Math.floor((possible + beyond) / 2);
+      if (canStop(middle)) possible = middle;
+      else beyond = middle;
+    }
+    return possible;
+  };
+  return { least: endBefore(-1), most: endBefore(all + 1), even };
 }
 
 /** Returns the severity of a failure, given the fewest and the most Regions that it stops. */
