@@ -2,17 +2,16 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { Point } from '../base/geometry.ts';
 import { clamp } from '../base/geometry.ts';
 import { say } from '../strings/index.ts';
-import { isReplyLabel, messageKindOf } from '../state/exchanges.ts';
+import { arrowDurationUs, isReplyLabel, messageKindOf } from '../state/exchanges.ts';
 import type { MessageArrow } from '../state/exchanges.ts';
 import type { StoreRowLayout } from './layout.ts';
 import { withOpacity, horizontalLine, stroke, tracePath, penTextWidth, drawText } from '../base/pen.ts';
 import type { PaintContext } from './render-state.ts';
 import { cellExtentOf } from './key-axis.ts';
+import { thinArrows } from './thin-arrows.ts';
 
 /** With more Region columns than this, only the chosen Region shows its heartbeats. */
 const QUIET_ABOVE = 12;
-/** Beyond this many arrows, only the chosen Region's messages are painted: more would be noise. */
-const ARROWS_MAX = 60;
 const TAIL_POINTS = 10;
 
 export interface PaintedArrow {
@@ -36,18 +35,17 @@ export function paintMessages(context: PaintContext, arrows: readonly MessageArr
   const marked = new Set([...frame.timers, ...frame.rounds].map(({ region }) => region));
   const hasMarks = frame.faults.length + marked.size > 0;
   const painted: PaintedArrow[] = [];
-  // Paint the arrows from left to right, so that a message's label stays in one column while the message is in flight.
   const placed = arrows.flatMap((arrow) => {
-    const column = axis.columnOf(arrow.region);
-    return column === undefined ? [] : [{ arrow, column }];
-  });
-  for (const { arrow, column } of placed.sort((a, b) => a.column.x - b.column.x)) {
-    const [from, to] = [lines.get(arrow.from), lines.get(arrow.to)];
-    if (from === undefined || to === undefined || from === to || dead.has(arrow.from)) continue;
+    const [column, from, to] = [axis.columnOf(arrow.region), lines.get(arrow.from), lines.get(arrow.to)];
+    if (column === undefined || from === undefined || to === undefined) return [];
     const isChosen = arrow.region === chosen?.id;
-    if (isRoutine(arrow) && (marked.has(arrow.region) || (!isChosen && axis.columns.length > QUIET_ABOVE)))
-      continue;
-    if (!isChosen && painted.length >= ARROWS_MAX) continue;
+    const isQuiet = marked.has(arrow.region) || (!isChosen && axis.columns.length > QUIET_ABOVE);
+    if (from === to || dead.has(arrow.from) || (isQuiet && isRoutine(arrow))) return [];
+    return { arrow, column, from, to, isChosen };
+  });
+  const shown = thinArrows(placed, axis.columns, arrowDurationUs(context.state.rate, false));
+  // Paint the arrows from left to right, so that a message's label stays in one column while the message is in flight.
+  for (const { arrow, column, from, to } of shown.toSorted((a, b) => a.column.x - b.column.x)) {
     const route = routeOf(context, cellExtentOf(column), from, to, isReplyLabel(arrow.label));
     const progress = progressOf(context, arrow, route.least);
     const name = nameOf(arrow);
