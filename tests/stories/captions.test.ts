@@ -1,9 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { engineOf } from '../../src/engine/testing.ts';
+import { engineAt, engineOf, storyOf } from '../../src/engine/testing.ts';
 import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
+import { scenarioOfLesson } from '../../src/scenario/library/path-runs.ts';
 import { RULES, withRuleSwitched } from '../../src/scenario/rules/index.ts';
 import { captionsValidUntil } from '../../src/ui/narration/caption-validity.ts';
+import { stripMarkup } from '../../src/ui/narration/markup.ts';
+import { narrate } from '../../src/ui/narration/narrate.ts';
+import { narrateRun } from '../../src/ui/narration/testing.ts';
 
 const stories = libraryList().map(({ id }) => must(libraryDoc(id), 'a story'));
 
@@ -29,4 +33,31 @@ describe('what a story tells fits the run that stands on the page', () => {
       expect(without, id).toEqual(whole);
     }
   });
+});
+
+test.each([
+  ['fr-late-read', 1_690_000, /^Store 5 is down/],
+  ['merge-restart', 1_700_000, /all three stores go down/],
+])('%s does not speak of a dead store as if it worked', (id, at, caption) => {
+  const story = storyOf(id);
+  expect(narrateRun(engineAt(story, at), story).plain).toMatch(caption);
+});
+
+test('a lesson’s sentence names its moment once the script has gone on', () => {
+  const screen = { kind: 'path', design: 'partial-checkpoints', step: 3 } as const;
+  const scenario = must(scenarioOfLesson(screen), 'a lesson');
+  const engine = engineAt(scenario, 10_286_000);
+  const state = {
+    scenario,
+    screen,
+    commands: scenario.commands,
+    marks: engine.marks(),
+    tracedFrom: Infinity,
+  };
+  const captionAt = (now: number) =>
+    stripMarkup(
+      narrate({ ...state, episode: null, experiment: null, followed: null }, engine.frame(), now).words,
+    );
+  expect(captionAt(9_000_000)).toMatch(/^This join .* The sum is 108/);
+  expect(captionAt(engine.at)).toMatch(/^At 7\.9\ss: This join .* The sum is 108/);
 });

@@ -31,7 +31,7 @@ export const scaleOutBalanceStory = scriptedStory({
     {
       id: 'start',
       on: { at: 0 },
-      caption: 'One Region, three replicas. Stores 4, 5 and 6 are new and empty.',
+      caption: 'The cluster starts with one Region and three replicas. Stores 4, 5 and 6 are new and empty.',
     },
     {
       id: 'split',

@@ -328,6 +328,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
         on: { at: 0 },
         caption: 'Store 2 relays its zone’s writes to store 5, which holds a learner.',
       },
+      { id: 'away', on: { at: atSeconds(1) }, caption: 'Store 5 is down, and misses the next writes.' },
       {
         id: 'back',
         on: { kind: 'process.started', nth: 2, process: 'store-5' },

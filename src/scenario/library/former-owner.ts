@@ -44,7 +44,7 @@ export const formerOwnerStory = defineStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Three captures replicate one span each, and capture A is the owner. B has a slow link to etcd, so it is last in line to succeed it.',
+        'Three captures replicate one span each, and capture A is the owner. B starts with a slow link to etcd, so it is last in line to succeed it.',
     },
     {
       id: 'place',

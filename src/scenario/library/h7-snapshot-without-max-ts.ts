@@ -22,7 +22,7 @@ export const snapshotWithoutMaxTsStory = timestampStory({
       id: 'beat-1',
       on: { at: 0 },
       caption:
-        'Four stores, each with its own clock. Store 4 is about to lose its link to PD, and its clock will stand still.',
+        'Four stores, each with its own clock. Early on, store 4 loses its link to PD, and its clock stops.',
     },
     {
       id: 'beat-2',

@@ -31,7 +31,7 @@ export const hlcResolvedTsStory = timestampStory({
       id: 'start',
       on: { at: 0 },
       caption:
-        'Each store has its own hybrid logical clock (HLC). Store 2 is about to lose its link to PD, which sets that clock.',
+        'Each store has its own hybrid logical clock (HLC). Early on, store 2 loses its link to PD, which sets that clock.',
     },
     {
       id: 'written',

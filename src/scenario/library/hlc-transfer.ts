@@ -19,7 +19,7 @@ export const hlcTransferStory = timestampStory({
       id: 'beat-1',
       on: { at: 0 },
       caption:
-        'Each store has its own hybrid logical clock (HLC). Store 2 is about to lose its link to PD, and its clock will stand still.',
+        'Each store has its own hybrid logical clock (HLC). Early on, store 2 loses its link to PD, and its clock stops.',
     },
     {
       id: 'beat-2',

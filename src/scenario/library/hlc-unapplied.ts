@@ -36,7 +36,7 @@ export const hlcUnappliedStory = timestampStory({
     {
       id: 'beat-1',
       on: { at: 0 },
-      caption: 'Three stores, each with its own clock. Stores 2 and 3 are about to lose their links to PD.',
+      caption: 'Three stores, each with its own clock. Early on, stores 2 and 3 lose their links to PD.',
     },
     {
       id: 'beat-2',

@@ -28,6 +28,7 @@ export const mergeRestartStory = scriptedStory({
       caption:
         'Stores 2 and 3 have applied PrepareMerge. Store 1, which leads the target, is slow to apply it.',
     },
+    { id: 'crash', on: { at: atSeconds(1.6) }, caption: 'The power fails, and all three stores go down.' },
     {
       id: 'back',
       on: { kind: 'raft.recovered', nth: 1, process: 'store-3' },

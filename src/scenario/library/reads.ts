@@ -183,19 +183,20 @@ const followerWaits = defineStory({
     {
       id: 'apply',
       on: { at: 1 * US_PER_S },
-      caption: 'Store 3 stops applying its log. Its reads get a read index beyond what it has, and wait.',
+      caption:
+        'Store 3 stops applying its log for a while. Its reads get a read index beyond what it has, and wait.',
     },
     {
       id: 'lock',
       on: { at: 2 * US_PER_S },
       caption:
-        'A transfer is stuck on its way into the log. Its locks are only in the leader’s memory, so the leader sends them back with the read index.',
+        'A transfer gets stuck for a while on its way into the log. Its locks are only in the leader’s memory, so the leader sends them back with the read index.',
     },
     {
       id: 'max-ts',
       on: { at: 3 * US_PER_S },
       caption:
-        'Now the writer is slow, and reads overtake its locks. The leader has raised its max ts for each of them, so the transfers commit above those reads.',
+        'Now the writer is slow for a while, and reads overtake its locks. The leader has raised its max ts for each of them, so the transfers commit above those reads.',
     },
     {
       id: 'moved',

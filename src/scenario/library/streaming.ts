@@ -282,7 +282,7 @@ export const STREAMING_STORIES: readonly Story[] = [
         id: 'never',
         on: { at: seconds(10.5) },
         caption:
-          'It needs more than a second for each second of changes. It will never catch up, and SHOW JOBS says so.',
+          'It needs more than a second for each second of changes. At this pace it will never catch up, and SHOW JOBS says so.',
       },
       {
         id: 'joined',

@@ -66,7 +66,7 @@ export const STALE_CACHE_CAPTIONS: readonly CaptionSpec[] = [
     id: 'beat-1',
     on: { at: 0 },
     caption:
-      'Store 1 leads Region 1. Store 2 is about to lose its link to PD, so its cached timestamps will grow stale.',
+      'Store 1 leads Region 1. Early on, store 2 loses its link to PD, so its cached timestamps grow stale.',
   },
   {
     id: 'beat-2',

@@ -234,12 +234,12 @@ export const CAPTURE_STORIES_ZH = {
     },
   },
   'former-owner': {
-    english: 'fcd25f4d',
+    english: 'c12ac4d2',
     title: '旧 owner 的消息延迟到达',
     shows:
       'owner 通知 capture B 接管 span，消息被延迟。期间 owner 退位，新 owner 先后把该 span 分给 B 和 C。旧消息到达时因 owner revision 过期而被丢弃（R-EPOCH-FILTER），否则 B 会从旧 checkpoint 开始重复写入。',
     beats: {
-      start: '3 个 capture 各同步一个 span，owner 是 A。B 到 etcd 的链路较慢，竞选时排在最后。',
+      start: '3 个 capture 各同步一个 span，owner 是 A。B 到 etcd 的链路起初较慢，竞选时排在最后。',
       place: PLACED_IN_C,
       move: '中间的 span 迁往 capture B。',
       slow: 'capture A 发往 B 的消息需要 4 秒，启动指令也不例外。',

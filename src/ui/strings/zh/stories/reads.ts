@@ -14,15 +14,16 @@ export const READ_STORIES_ZH = {
     },
   },
   'reads-follower-waits': {
-    english: 'af14f8c2',
+    english: '8970d3cb',
     title: 'Follower Read 在等什么',
     shows:
       'Follower Read 必须与读 leader 一样新，所以 follower 要先 apply 到 read index（R-REPLICA-APPLIED）。异步提交还要求 leader 为读请求推高 max ts（R-REPLICA-MAX-TS），并检查尚未写入日志的锁（R-REPLICA-LOCKS），这些只能由现任 leader 完成（R-REPLICA-LOCKS-AT-LEADER）。',
     beats: {
       start: '两个账户以异步提交方式转账。可用区 3 的客户端从 follower（store 3）读取这两个账户。',
-      apply: 'store 3 停止 apply，read index 超过本地进度，读请求只能等待。',
-      lock: '一笔转账卡在写入日志之前。锁只在 leader 内存中，因此随 read index 一并返回。',
-      'max-ts': '写入变慢，读请求先于加锁到达。leader 已为此推高 max ts，转账的 commit ts 会大于这些读请求。',
+      apply: 'store 3 暂时停止 apply，read index 超过本地进度，读请求只能等待。',
+      lock: '一笔转账暂时卡在写入日志之前。锁只在 leader 内存中，因此随 read index 一并返回。',
+      'max-ts':
+        '写入暂时变慢，读请求先于加锁到达。leader 已为此推高 max ts，转账的 commit ts 会大于这些读请求。',
       moved: 'store 2 接任 leader，store 3 尚不知情。请求发到 store 1 后，被转给持有锁的 store 2。',
       drained: '每次读取都看到了此前提交的全部数据。可以关闭规则试试。',
     },

@@ -52,12 +52,12 @@ export const REGION_STORIES_ZH = {
     },
   },
   balance: {
-    english: '9a4b4780',
+    english: 'b122c540',
     title: '扩容：PD 向新 store 均衡数据',
     shows:
       '6 个 store 中只有 3 个有数据，唯一的 Region 反复分裂。PD 把副本迁往空节点，并保证同一 Region 的副本不在同一可用区。由于只有 6 个 Region，差距很快落入容忍范围，最终分布并不均匀，也不会触发 leader 均衡。',
     beats: {
-      start: '1 个 Region，3 个副本。store 4、5、6 是新加入的空节点。',
+      start: '起初只有 1 个 Region，3 个副本。store 4、5、6 是新加入的空节点。',
       split: 'Region 分裂后，所有副本仍在原来的 3 个 store 上。',
       moving: '开启均衡调度器。PD 迁移副本时先添加 learner，再通过 Joint Consensus 替换 voter。',
       moved:
@@ -115,25 +115,26 @@ export const REGION_STORIES_ZH = {
     },
   },
   'merge-restart': {
-    english: 'c568e150',
+    english: 'e684a9d2',
     title: '合并中途重启',
     shows:
       '源 Region apply PrepareMerge 后集群断电，3 个 store 中有 2 个重启。重启后必须恢复合并状态并继续拒绝写入，因为 PrepareMerge 之后的写入都会丢失。',
     beats: {
       start: 'Region 2 即将并入 Region 1。',
       prepared: 'store 2 和 3 已 apply PrepareMerge，目标 leader 所在的 store 1 apply 较慢。',
+      crash: '集群断电，3 个 store 全部宕机。',
       back: '所有 store 宕机，其中两个已重启。源 Region 仍处于合并状态，拒绝写入。',
       committed: '目标 Region 的新 leader 提交合并，写入恢复。',
     },
   },
   'merge-crash-in-snapshot': {
-    english: '4cb81a59',
+    english: '97c502e0',
     title: '接收合并后的快照时宕机',
     shows:
       'store 3 尚未 apply 合并就收到了合并后的快照，并在快照落盘前宕机。此时源副本必须完好，因此保存快照和删除源副本必须原子完成。',
     beats: {
       start: 'Region 2 即将并入 Region 1，届时 store 3 的 apply 会很慢。',
-      committed: 'store 1 和 2 已 apply 合并。store 3 只写入了日志，且即将被隔离。',
+      committed: 'store 1 和 2 已 apply 合并。store 3 只写入了日志，还没来得及 apply 就被隔离。',
       snapshot: 'store 3 所需的日志已被清理，leader 改发合并后的快照。此时 store 3 的磁盘卡住。',
       recovered: 'store 3 在快照落盘前宕机。由于源副本完好，重启后可以按日志完成合并。',
     },

@@ -66,7 +66,7 @@ export const STREAMING_STORIES_ZH = {
     },
   },
   'ckpt-backfill': {
-    english: 'aa0a0f24',
+    english: '5c302b51',
     title: '新建视图的回填',
     shows:
       '在线创建的视图先从快照回填，再追日志，使用独立的 checkpoint，不影响其他视图。起初速度太慢，永远追不上，状态中会有提示；提速后即可并入所属数据库。RisingWave 3.0 与此不同，追日志慢的视图会反压上游。',
@@ -74,7 +74,7 @@ export const STREAMING_STORIES_ZH = {
       start: '3 个视图正在消费 changefeed。',
       create: '创建一个较慢的 join，从 “accounts” 和 “levels” 的快照回填，并单独提交进度。',
       log: '接着从日志读取后续的提交，其他视图的延迟不变。',
-      never: '处理 1 秒的变更需要 1 秒以上，永远追不上，SHOW JOBS 会给出提示。',
+      never: '处理 1 秒的变更需要 1 秒以上，照此速度永远追不上，SHOW JOBS 会给出提示。',
       joined: '新视图提速后追上进度，开始与其他视图一起提交。',
       drop: '“levels” 已无法删除，错误信息会指出依赖它的视图。',
     },

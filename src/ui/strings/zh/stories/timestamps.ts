@@ -1,12 +1,12 @@
 import type { StoryTranslations } from './words.ts';
 
-const CACHED = 'Region 1 的 leader 在 store 1 上。store 2 即将与 PD 断连，缓存的时间戳会逐渐过时。';
+const CACHED = 'Region 1 的 leader 在 store 1 上。store 2 开场不久便与 PD 断连，缓存的时间戳会逐渐过时。';
 const FIRST_WRITE = 'store 1 为 key a 的第一次写入分配时间戳，并返回成功。';
-const APART = '每个 store 都有自己的混合逻辑时钟（HLC）。store 2 即将与 PD 断连，时钟会停止推进。';
+const APART = '每个 store 都有自己的混合逻辑时钟（HLC）。store 2 开场不久便与 PD 断连，时钟会停止推进。';
 
 export const TIMESTAMP_STORIES_ZH = {
   'h1-transfer-without-flush': {
-    english: 'ffca223f',
+    english: '7f3c6d27',
     title: '新 leader 必须刷新时间戳缓存',
     shows:
       'store 2 接任 Region 1 的 leader 时，缓存的时间戳比 store 1 用过的更小，必须先丢弃（R-FLUSH-LEADER）。否则 key a 第二次写入的时间戳反而更小，读到的仍是第一次的值。',
@@ -19,7 +19,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'h2-flush-too-late': {
-    english: 'fee6c9eb',
+    english: 'fd19e505',
     title: '写入抢在缓存刷新之前',
     shows:
       'store 2 成为 Region 1 的 leader，正通过慢链路向 PD 获取时间戳，拿到之前必须拒绝写入（R-SYNC-GATE）。关闭该规则或设置 config.causalTs.flushOn=leader 后，期间的写入会用到旧缓存。',
@@ -43,7 +43,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'h4a-stamped-before-elected': {
-    english: 'b4d7ae0',
+    english: 'a833171a',
     title: '当选前分配时间戳，当选后才 propose',
     shows:
       'store 2 成为 leader 之前收到写请求，必须拒绝（R-SYNC-GATE）。在 TiKV 6.3 中，存储层不检查 leader 身份就从旧缓存分配时间戳，raftstore 又在当选后接受了该请求。',
@@ -68,7 +68,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'h5-merge-without-flush': {
-    english: '95d3d145',
+    english: '195d6282',
     title: '合并带来时间戳更大的数据',
     shows:
       'Region 1（leader 在 store 1）并入 Region 2（leader 在 store 2），而 store 2 缓存的时间戳更小。合并不涉及 leader 切换，所以合并本身必须触发刷新（R-FLUSH-MERGE）。',
@@ -80,7 +80,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'h6-merge-on-one-store': {
-    english: '7ab77a6c',
+    english: '60ad6025',
     title: '合并 leader 在同一 store 的两个 Region',
     shows:
       '这是“合并时不刷新缓存”的对照实验。Region 1 的 leader 先迁到 store 2，此时已刷新过缓存，因此即使关闭 R-FLUSH-MERGE 也不会出错。',
@@ -91,7 +91,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'hlc-transfer': {
-    english: '504b12a0',
+    english: '1e099dee',
     title: '混合逻辑时钟（HLC）：leader 迁移',
     shows:
       'store 2 成为 Region 1 的 leader 时，混合逻辑时钟落后很多，必须先推进到该 Region 的最大时间戳之后（R-RMT-LEADER）。为此，每个副本都会记录这个值。',
@@ -102,7 +102,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'hlc-split': {
-    english: '3d0c95ae',
+    english: 'b939c5bf',
     title: '混合逻辑时钟（HLC）：分裂',
     shows:
       'Region 1 分裂，新 Region 还没有写入，时钟落后的 store 2 就成了 leader。因此新 Region 必须继承原 Region 的最大时间戳（R-RMT-SPLIT）。',
@@ -126,36 +126,36 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'h7-snapshot-without-max-ts': {
-    english: 'ad8a8c7c',
+    english: 'a21ca5bd',
     title: '混合逻辑时钟（HLC）：快照',
     shows:
       'store 4 通过快照获得 Region 1 的副本，没有经历过各次写入，成为 leader 时时钟又落后。因此快照必须携带该 Region 的最大时间戳（R-RMT-SNAP）。',
     beats: {
-      'beat-1': '4 个 store 各有自己的时钟。store 4 即将与 PD 断连，时钟会停止推进。',
+      'beat-1': '4 个 store 各有自己的时钟。store 4 开场不久便与 PD 断连，时钟会停止推进。',
       'beat-2': FIRST_WRITE,
       'beat-3': 'store 4 通过快照获得 Region 1 的数据，没有对应的日志。',
       'beat-4': 'store 4 成为 leader。快照带有该 Region 的最大时间戳，store 4 把时钟推进到该值之后。',
     },
   },
   'hlc-resolved-ts': {
-    english: 'fcac65b',
+    english: '92b5352d',
     title: '混合逻辑时钟（HLC）：resolved ts',
     shows:
       'store 2 接任 Region 1 的 leader 时，时钟落后于 store 1 已发布的 resolved ts。Region 的最大时间戳只涵盖写入，所以 resolved ts 也必须传给新 leader（R-HLC-RESOLVED），否则 changefeed 会漏掉下一次写入。',
     beats: {
-      start: '每个 store 都有自己的混合逻辑时钟（HLC），由 PD 校准。store 2 即将与 PD 断连。',
+      start: '每个 store 都有自己的混合逻辑时钟（HLC），由 PD 校准。store 2 开场不久便与 PD 断连。',
       written: 'store 1 写入 key a。之后没有新写入，但 resolved ts 持续推进。',
       transfer: 'store 2 接任。resolved ts 已随 Raft 消息传来，其时钟也已推进到该值之后。',
       again: 'store 2 为下一次写入分配的时间戳大于 resolved ts。capture 从该处重新订阅，因此不会漏掉。',
     },
   },
   'hlc-unapplied': {
-    english: '4f54723d',
+    english: '9aa490ca',
     title: '混合逻辑时钟（HLC）：尚未 apply 的日志',
     shows:
       'store 1 宕机时，key a 的写入已在 store 2 和 3 的日志中，但还没有 apply。新 leader 必须把这些日志的时间戳也计算在内（R-RMT-APPENDED）。',
     beats: {
-      'beat-1': '3 个 store 各有自己的时钟。store 2 和 3 即将与 PD 断连。',
+      'beat-1': '3 个 store 各有自己的时钟。store 2 和 3 开场不久便与 PD 断连。',
       'beat-2': FIRST_WRITE,
       'beat-3': 'store 1 宕机。其余节点的日志中有这次写入，但 apply 线程卡住了。',
       'beat-4': 'store 2 还没 apply 这次写入就当选了，于是把时钟推进到日志中的时间戳之后。',
@@ -187,7 +187,7 @@ export const TIMESTAMP_STORIES_ZH = {
     },
   },
   'h12-clear-after-insert': {
-    english: '4ade3f08',
+    english: 'fc1adb11',
     title: '刷新缓存必须是原子操作',
     shows:
       'store 2 刷新缓存时，如果先放入新时间戳、稍后才丢弃旧的，期间的写入就会用到旧时间戳。丢弃和放入必须一步完成（R-CLEAR-INSERT-ATOMIC）。',

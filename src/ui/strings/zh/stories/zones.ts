@@ -81,12 +81,13 @@ export const ZONE_STORIES_ZH = {
     },
   },
   'fr-late-read': {
-    english: 'b944e0f0',
+    english: 'f94798c5',
     title: '为已退位的 leader 转发',
     shows:
       'store 5 恢复后，leader（store 1）让 store 2 补发日志，读盘需要 4 秒。期间 store 1 宕机、store 3 当选，该请求随之作废（R-RELAY-TERM）。若仍然发送，store 5 会跟随旧 leader，可能覆盖新 leader 依赖的日志。',
     beats: {
       start: 'store 2 把日志转发给同区 store 5 上的 learner。',
+      away: 'store 5 宕机，错过了随后的写入。',
       back: 'store 5 恢复。leader 让 store 2 补发日志，store 2 开始读盘。',
       dead: 'store 1 宕机，store 2 仍在读取要代发的日志。',
       read: '4 秒后读取完成，但 leader 已经更换，store 2 不再发送。',
