@@ -66,6 +66,42 @@ test('the mouse reads a write, measures an outage, zooms to it and back, and a c
   expect(await linkOf(page)).not.toMatch(/range=|zoom=/);
 });
 
+test('a tooltip has two lines, and stays on its curve when the chart changes under a resting mouse', async ({
+  page,
+}) => {
+  await open(page, '#/a-store-dies?t=5.5s&range=3.8s-5.5s&zoom=3.8s-5.5s');
+  await painted(page);
+  const [tip, ring] = [page.getByRole('tooltip'), page.locator('.chart-ring')];
+  let point = await pointAt(page, 0.2, 0.7);
+  for (let down = 0.7; (await tip.count()) === 0 && down < 1; down += 0.03) {
+    point = await pointAt(page, 0.2, down);
+    await page.mouse.move(point.x, point.y);
+  }
+  expect((await tip.innerText()).split('\n')).toHaveLength(2);
+  await page.mouse.down();
+  await page.mouse.up();
+  await expect.poll(async () => (await momentOf(page)).at).toBeLessThan(4_500_000);
+  await painted(page);
+  const places = () => ring.evaluateAll((rings) => rings.map(({ style }) => `${style.left} ${style.top}`));
+  const atRest = await places();
+  await page.mouse.move(0, 0);
+  await expect(ring).toHaveCount(0);
+  await page.mouse.move(point.x, point.y);
+  await painted(page);
+  expect(await places()).toEqual(atRest);
+});
+
+for (const link of ['a-store-dies?t=4.9s', 'fr-vs-leader?t=4.9s'])
+  test(`the buttons of a range lie over no plot in ${link}`, async ({ page }) => {
+    await page.setViewportSize({ width: 1366, height: 650 });
+    await open(page, `#/${link}&range=4s-4.9s&zoom=3s-4.9s`);
+    const chart = must(await page.locator('.stage [data-seeker]').boundingBox(), 'the chart');
+    for (const name of ['Zoom out', 'Zoom in', 'Clear the range']) {
+      const { y, height } = must(await button(page, name).boundingBox(), name);
+      expect(y + height).toBeLessThanOrEqual(chart.y);
+    }
+  });
+
 test('the keyboard selects a range, Log shows its lines, and Escape clears it', async ({ page }) => {
   await openAt(page, 'a-store-dies', '4.8s');
   await page.keyboard.press('3');

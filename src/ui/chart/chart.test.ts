@@ -94,6 +94,18 @@ describe('scales', () => {
     );
   });
 
+  test('of latency and of lag have a tick above 0, however low the plot', () => {
+    fc.assert(
+      fc.property(fc.integer({ min: 100, max: 50_000 }), fc.nat(9), fc.nat(40), (medianUs, times, tenths) => {
+        const latency = latencyScale(medianUs, times * medianUs, new Easing().after(null));
+        for (const scale of [latency, downwardLagScale(medianUs, medianUs)]) {
+          const heights = scale.ticks(tenths / 10).map(scale.heightOf);
+          expect(heights.some((height) => height > 0 && height < 1)).toBe(true);
+        }
+      }),
+    );
+  });
+
   test('of latency turn logarithmic once a write waits, and get there smoothly', () => {
     const easing = new Easing();
     const calm = latencyScale(3_000, 4_000, easing.after(null));

@@ -121,17 +121,20 @@ function twinLayers(
   ];
 }
 
-/** Draws writes that have waited long, at most `CLIMBS_MAX`, each as a curve that rises with the write's age. */
+/** Draws writes that have waited long, thinned evenly to at most `CLIMBS_MAX`, each as a curve that rises with the write's age. */
 function climbLayers({ journal, now, medianUs }: LatencyPlotInput, colours: Palette): PlotLayer[] {
   const longUs = Math.max(journal.waitsUs, 5 * (medianUs ?? 0));
   const waited = journal.writes.filter((write) => latencyOf(write, journal.to) > longUs);
-  return waited.slice(0, CLIMBS_MAX).flatMap((write): PlotLayer[] => {
-    const end = latencySampleOfWrite(write, now);
-    return [
-      { is: 'curve', samples: climbTo(end, medianUs), colour: colours.accent, width: 1.3, opacity: 0.7 },
-      { is: 'dots', samples: [end], radius: 3, colour: colours.accent },
-    ];
-  });
+  const stride = Math.ceil(waited.length / CLIMBS_MAX);
+  return waited
+    .filter((_, i) => i % stride === 0)
+    .flatMap((write): PlotLayer[] => {
+      const end = latencySampleOfWrite(write, now);
+      return [
+        { is: 'curve', samples: climbTo(end, medianUs), colour: colours.accent, width: 1.3, opacity: 0.7 },
+        { is: 'dots', samples: [end], radius: 3, colour: colours.accent },
+      ];
+    });
 }
 
 /** Draws the oldest waiting write. Its start time comes from the run's outcome, because the journal keeps only a sample of writes. */

@@ -31,10 +31,11 @@ export function linearTicks(top: number, count: number): number[] {
   return Array.from({ length: Math.floor(top / step) + 1 }, (_, i) => i * step);
 }
 
-/** Like `linearTicks`, but without a tick close to `top`, whose label would extend beyond the plot. */
+/** Like `linearTicks`, but without a tick close to `top`, whose label would extend beyond the plot. However low the plot, one tick is above 0. */
 export function innerTicks(top: number, count: number): number[] {
   const step = roundUpToNiceNumber(top / Math.max(1, count));
-  return Array.from({ length: Math.ceil(top / step - 0.2) }, (_, i) => i * step);
+  const length = Math.ceil(top / step - 0.2);
+  return length < 2 ? [0, top / 2] : Array.from({ length }, (_, i) => i * step);
 }
 
 /** `low` times powers of ten, up to `high`. Decades are skipped so that there are at most `count` steps. */

@@ -16,6 +16,7 @@ import type { Shape } from '../chart/shapes.ts';
 import { playheadValueShapes, eventMarkLayers } from '../chart/annotations.ts';
 import { innerTicks, roundUpToNiceNumber } from '../chart/ticks.ts';
 import { xOfTime } from '../chart/time-scale.ts';
+import { hasRangeButtonsBesideTitle } from '../stage/render-state.ts';
 import type { PaintContext } from '../stage/render-state.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
 import { briefDuration, seconds, secondsWithTenths, formatAxisTickMs } from '../strings/format.ts';
@@ -184,15 +185,17 @@ function silenceLayers(
   });
 }
 
-function titleNotes({ layout: { latency: box, header, isStacked }, colours }: PaintContext): Shape[] {
+function titleNotes({ layout, colours, state }: PaintContext): Shape[] {
+  const { latency: box, header, isStacked } = layout;
   const words = say.reads.chart;
   const title = { colour: colours.ink, weight: 600, size: 15 };
   if (isStacked)
     return [text(words.latency, box.x + 6, box.y + box.h / 2, { ...title, halo: colours.panel })];
   const y = box.y - header.h / 2 + 2;
+  const key = text(words.key, box.x + box.w, y, { colour: colours.ink2, size: 12, align: 'right' });
   return [
     text(words.latency, box.x, y, title),
-    text(words.key, box.x + box.w, y, { colour: colours.ink2, size: 12, align: 'right' }),
+    ...(hasRangeButtonsBesideTitle({ layout, state }) ? [] : [key]),
   ];
 }
 

@@ -1,5 +1,5 @@
 import { rect } from '../base/geometry.ts';
-import type { Rect } from '../base/geometry.ts';
+import type { Rect, Size } from '../base/geometry.ts';
 import type { StageContentOptions, KeyRowsLayout, LayoutSpace, StageLayout } from './layout.ts';
 
 /** Lays out the chart's plots and its table, beside the cluster diagram or below it. */
@@ -12,7 +12,8 @@ const CHART_LEAST_WIDTH_PX = 248;
 const TABLE_LEAST_PX = 76;
 /** The height of a selected time range's table: a header, up to six rows and a note, with the space above them. */
 const RANGE_TABLE_PX = 122;
-const RANGE_BUTTONS_PX = 30;
+/** The side of a range's button that shows an icon, with its margin. */
+export const RANGE_BUTTON_PX = 26;
 
 type ChartLayout = Pick<
   StageLayout,
@@ -56,13 +57,29 @@ export function minTableHeight({ hasRange = false, hasTable = false }: StageCont
 }
 
 /**
- * Adds the buttons and the table of a selected time range below a stacked layout. A phone has no room to spare, so the layout grows and
- * scrolls.
+ * Finds room for the buttons of a time range where they cannot stand beside the chart's title: on a phone, and where the title may scroll
+ * out of sight. A phone has no room to spare for the range's table, so it gets rows for both, and scrolls. Otherwise the buttons take the end
+ * of the timeline, beyond the playhead.
  */
-export function addRangeTableBelow<S>(layout: StageLayout<S>, width: number): StageLayout<S> {
-  const rangeButtons = rect(0, layout.height + 2, width, RANGE_BUTTONS_PX);
-  const belowChart = rect(0, rangeButtons.y + rangeButtons.h, width, RANGE_TABLE_PX - 6);
-  return { ...layout, rangeButtons, belowChart, height: belowChart.y + belowChart.h };
+export function addRangeControls<S>(
+  layout: StageLayout<S>,
+  { w: width, h }: Size,
+  { hasRange = false, isZoomed = false }: StageContentOptions,
+): StageLayout<S> {
+  const { hasChart, isStacked, height, timeline } = layout;
+  if (!hasChart || !(hasRange || isZoomed) || (!isStacked && height <= h)) return layout;
+  if (isStacked && hasRange) {
+    const rangeButtons = rect(0, height + 2, width, RANGE_BUTTON_PX);
+    const belowChart = rect(0, rangeButtons.y + rangeButtons.h, width, RANGE_TABLE_PX - 6);
+    return { ...layout, rangeButtons, belowChart, height: belowChart.y + belowChart.h };
+  }
+  const w = (Number(isZoomed) + 2 * Number(hasRange)) * RANGE_BUTTON_PX;
+  const y = timeline.y + (timeline.h - RANGE_BUTTON_PX) / 2;
+  return {
+    ...layout,
+    rangeButtons: rect(timeline.x + timeline.w - w, y, w, RANGE_BUTTON_PX),
+    timelineCoveredPx: w,
+  };
 }
 
 function chartBelow({ w, h, chartH }: LayoutSpace, parts: StageContentOptions): ChartLayout {

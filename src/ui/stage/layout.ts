@@ -8,7 +8,7 @@ import {
   layoutChart,
   minTableHeight,
   widthBesideChart,
-  addRangeTableBelow,
+  addRangeControls,
 } from './chart-layout.ts';
 
 /** With more stores than this, each zone gets one row, which opens on a click. */
@@ -62,6 +62,7 @@ export interface StageContentOptions {
   readonly hasTable?: boolean;
   /** True if a time range is selected. Its table then gets room below the chart, wherever the chart is. */
   readonly hasRange?: boolean;
+  readonly isZoomed?: boolean;
   /** True if the upstream cluster is lost. Its servers are then collapsed into the row that holds the view switch. */
   readonly isLost?: boolean;
   /** True if rows and pictures get their minimum heights. */
@@ -145,8 +146,10 @@ export interface StageLayout<S = StoreRow> {
   /** The free area above the chart; null if there is no room. `belowChart` is the same below the chart. */
   readonly aboveChart: Rect | null;
   readonly belowChart: Rect | null;
-  /** A separate row for the zoom and clear buttons of a selected time range, present if the plots are too small to hold them. */
+  /** The place of the zoom and clear buttons of a selected time range, unless they share the row of the chart's title. */
   readonly rangeButtons?: Rect;
+  /** How much of the timeline's right end those buttons take, if they stand there. */
+  readonly timelineCoveredPx?: number;
 }
 
 /** The available space and the scale from which the cluster diagram and its chart are laid out. */
@@ -171,10 +174,7 @@ export function layoutStage<S extends Placed>(
   pageUnit: number,
   parts: StageContentOptions,
 ): StageLayout<S> {
-  const layout = fitStage(cluster, size, isPhone, pageUnit, parts);
-  return parts.hasRange === true && layout.hasChart && layout.isStacked
-    ? addRangeTableBelow(layout, size.w)
-    : layout;
+  return addRangeControls(fitStage(cluster, size, isPhone, pageUnit, parts), size, parts);
 }
 
 function fitStage<S extends Placed>(

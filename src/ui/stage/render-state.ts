@@ -93,3 +93,11 @@ export function spanExtentOf(
     endWords === '+∞' ? x + w : axis.xOf(encodeRawKey(endWords)),
   ];
 }
+
+/** True if the buttons of a selected or zoomed range stand beside the chart's title, in place of its legend. */
+export function hasRangeButtonsBesideTitle({
+  layout,
+  state,
+}: Pick<PaintContext, 'layout' | 'state'>): boolean {
+  return (state.range ?? state.zoom) !== null && layout.rangeButtons === undefined;
+}

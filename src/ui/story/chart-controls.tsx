@@ -1,6 +1,7 @@
 import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { Suspense, useState } from 'react';
+import { Suspense, useLayoutEffect, useState } from 'react';
+import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { ExperimentState } from '../../model/experiment.ts';
 import { formatTimeToMs } from '../../model/time.ts';
 import { PopoverButton } from '../widgets/popover-button.tsx';
@@ -15,6 +16,8 @@ import type { StagePainter } from './painter.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { ChartScrubber } from '../chart/chart-scrubber.tsx';
+import type { ChartTooltip } from '../chart/tooltip.ts';
+import { RANGE_BUTTON_PX } from '../stage/chart-layout.ts';
 import { rectStyle } from '../stage/stage-button.tsx';
 import type { StageRowProps } from '../stage/stage-button.tsx';
 import type { Point, Rect } from '../base/geometry.ts';
@@ -68,7 +71,6 @@ export function ChartControls({
   const { latency, lag, panels, timeline, belowChart } = layout;
   const [isChoosing, setChoosing] = useState(false);
   const [pointer, setPointer] = useState<Point | null>(null);
-  const readout = pointer && store.getState().heldWindow === null ? painter.readoutAt(pointer) : null;
   const top = panels[0] ?? latency;
   const { words: title, ...titlePlace } = chartTitleLayout(layout);
   const bottom = Math.max(...[latency, timeline, lag ?? latency].map(({ y, h }) => y + h));
@@ -119,7 +121,12 @@ export function ChartControls({
         onSeek={(at) => void controller.seek(at)}
         onRelease={() => store.setState({ heldWindow: null })}
       />
-      {readout === null ? tip : <ChartValueTooltip readout={readout} box={box} />}
+      <PointedValue
+        painter={painter}
+        pointer={state.heldWindow === null ? pointer : null}
+        box={box}
+        otherwise={tip}
+      />
       <RangeControls {...props} top={top} />
       {!layout.showsReads && (
         <PopoverButton
@@ -151,6 +158,31 @@ export function ChartControls({
   );
 }
 
+/** The tooltip of the value under the pointer in the newest paint, so that it follows its curve when the chart changes under a resting mouse. */
+function PointedValue({
+  painter,
+  pointer,
+  box,
+  otherwise,
+}: {
+  painter: StagePainter;
+  pointer: Point | null;
+  box: Rect;
+  otherwise: ReactNode;
+}) {
+  const [readout, setReadout] = useState<ChartTooltip | null>(null);
+  useLayoutEffect(() => {
+    const look = () => {
+      const next = pointer && painter.readoutAt(pointer);
+      setReadout((last) => (isDeepEqual(last, next) ? last : next));
+    };
+    look();
+    if (pointer !== null) painter.listeners.add(look);
+    return () => void painter.listeners.delete(look);
+  }, [painter, pointer]);
+  return readout === null ? otherwise : <ChartValueTooltip readout={readout} box={box} />;
+}
+
 /** Returns the click handler for a write or a lag peak at this point; undefined elsewhere. */
 function pickOf(controller: Controller, state: UiState, painter: StagePainter, point: Point) {
   const [write, peak] = [painter.writeAt(point), painter.peakAt(point)];
@@ -168,20 +200,21 @@ function questionsOf(controller: Controller, state: UiState, from: SimTime, hasW
     },
     (state.journal?.lags.length ?? 0) > 0 && {
       words: say.story.chart.explainLag,
-      ask: () => explainWorstLag(controller, from, state.cursor, null),
+      // From time 0 the engine would leave out a changefeed's start, which the chart draws.
+      ask: () => explainWorstLag(controller, Math.max(1, from), state.cursor, null),
     },
   ].flatMap((question) => (question === false || !canOpenWaterfall(state) ? [] : question));
 }
 
 /**
  * The zoom and clear buttons for the chart's selected or zoomed time range, and the table of that range's metrics. By default the buttons
- * are inside the plot `top`.
+ * are in the title's row, above the plot `top`.
  */
 function RangeControls({ layout, state: { range, zoom }, design, top }: StageRowProps & { top: Rect }) {
   if (range === null && zoom === null) return null;
   return (
     <Suspense fallback={null}>
-      <RangeButtons box={layout.rangeButtons ?? top} />
+      <RangeButtons box={layout.rangeButtons ?? { ...top, y: top.y - RANGE_BUTTON_PX, h: RANGE_BUTTON_PX }} />
       {range !== null && layout.belowChart !== null && (
         <div className="stage-below" style={rectStyle(layout.belowChart)}>
           <SelectedFigures range={range} design={design} hasReads={layout.showsReads} />

@@ -13,11 +13,11 @@ import {
   UPPER_PLOT_BOX,
 } from '../chart/testing.ts';
 import { say } from '../strings/index.ts';
+import { hasRangeButtonsBesideTitle } from '../stage/render-state.ts';
 import {
   textBoxOf,
   fitLabels,
   labelBoxes,
-  rangeButtonBoxes,
   separateOverlappingNotes,
   chartTitleLayout,
 } from './chart-notes.ts';
@@ -96,14 +96,10 @@ test('a note moves right of the title or note that it would cover, unless it is 
   expect(boxes.slice(2).map(({ x }) => x)).toEqual([200, 228, 193]);
 });
 
-test('the buttons of a range cover the first plot’s corner, unless they have a row of their own', () => {
-  const [range, zoom] = [
-    { from: ONE_SECOND_IN_US, to: 2 * ONE_SECOND_IN_US },
-    { from: 0, to: 3 * ONE_SECOND_IN_US },
-  ];
-  const covered = (state: object, layout = {}) => rangeButtonBoxes(testPaintContext({ state, layout }));
-  for (const state of [{ range }, { zoom }, { range, zoom: range }])
-    expect(covered(state)).toEqual([rect(400, 50, 100, 30)]);
-  expect(covered({ range, zoom })).toEqual([rect(330, 50, 170, 30)]);
-  expect([covered({}), covered({ range }, { rangeButtons: LOWER_PLOT_BOX })]).toEqual([[], []]);
+test('the buttons of a range take the legend’s place, unless they have a row of their own', () => {
+  const range = { from: ONE_SECOND_IN_US, to: 2 * ONE_SECOND_IN_US };
+  const isBeside = (state: object, layout = {}) =>
+    hasRangeButtonsBesideTitle(testPaintContext({ state, layout }));
+  expect([isBeside({ range }), isBeside({ zoom: range })]).toEqual([true, true]);
+  expect([isBeside({}), isBeside({ range }, { rangeButtons: LOWER_PLOT_BOX })]).toEqual([false, false]);
 });

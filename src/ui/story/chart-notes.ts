@@ -1,4 +1,3 @@
-import { isDeepEqual } from '../../base/deep-equal.ts';
 import { inflateRect, overlaps, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { penTextHeight, penTextWidth } from '../base/pen.ts';
@@ -8,7 +7,6 @@ import { yOfValue } from '../chart/plot.ts';
 import type { Shape, TextShape } from '../chart/shapes.ts';
 import { xOfTime } from '../chart/time-scale.ts';
 import { chartTitleOffset, type StageLayout } from '../stage/layout.ts';
-import type { PaintContext } from '../stage/render-state.ts';
 import { say } from '../strings/index.ts';
 
 /** Keeps the titles, legends and numbers of the main chart from overlapping. */
@@ -16,8 +14,6 @@ import { say } from '../strings/index.ts';
 const TITLE_H = 24;
 const CHEVRON_PX = 16;
 const GAP_PX = 6;
-/** The size of a range button, including its margin. The button that clears a range is square, `h` by `h`. */
-const RANGE_BUTTON = { w: 70, h: 30 };
 
 /** Returns the text and position of the chart's title button: above the first plot, or inside that plot on a phone. */
 export function chartTitleLayout(layout: StageLayout) {
@@ -70,18 +66,6 @@ export function fitLabels(pen: CanvasPen, plot: Plot, axis: TimeAxis, notes: rea
     return fitting ?? [];
   };
   return { ...plot, layers: plot.layers.flatMap(fit) };
-}
-
-/**
- * Returns the corner of the first plot that is covered by the buttons for a time range. There is one zoom button for a selected or a zoomed
- * range, and two if both exist and differ.
- */
-export function rangeButtonBoxes({ layout, state: { range, zoom } }: PaintContext): Rect[] {
-  if ((range ?? zoom) === null || layout.rangeButtons !== undefined) return [];
-  const { x, y, w } = layout.panels[0] ?? layout.latency;
-  const buttons = range !== null && zoom !== null && !isDeepEqual(range, zoom) ? 2 : 1;
-  const coveredPx = RANGE_BUTTON.h + buttons * RANGE_BUTTON.w;
-  return [rect(x + w - coveredPx, y, coveredPx, RANGE_BUTTON.h)];
 }
 
 export function labelBoxes(pen: CanvasPen, plot: Plot, axis: TimeAxis): Rect[] {

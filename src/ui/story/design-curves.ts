@@ -11,8 +11,9 @@ import { linearScale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { playheadValueShapes } from '../chart/annotations.ts';
-import { roundUpToNiceNumber } from '../chart/ticks.ts';
+import { linearTicks, roundUpToNiceNumber } from '../chart/ticks.ts';
 import { chartTitleOffset } from '../stage/layout.ts';
+import { hasRangeButtonsBesideTitle } from '../stage/render-state.ts';
 import type { PaintContext } from '../stage/render-state.ts';
 import { highestValueOf } from './optional-curves.ts';
 
@@ -62,10 +63,10 @@ export function valueAxisFor(
 ): ValueAxis {
   const goal = roundUpToNiceNumber(Math.max(least, highestValueOf(curves)) * 1.15, [1, 1.5, 2, 3, 4, 6, 8]);
   const top = ease('design', goal);
-  const ticks = (count: number) =>
-    linearScale(goal)
-      .ticks(count)
-      .filter((value) => value > 0 && value < top);
+  const ticks = (count: number) => {
+    const round = linearTicks(goal, count).filter((value) => value > 0 && value < top);
+    return round.length > 0 ? round : [goal / 2];
+  };
   return {
     box,
     scale: { ...linearScale(top), ticks },
@@ -124,7 +125,7 @@ export function curveEndLabels(
 export function legendNote(context: PaintContext, box: Rect, words: string): Shape[] {
   const { layout, colours, unit } = context;
   const lettering = { colour: colours.ink2, size: 12, align: 'right', halo: colours.paper } as const;
-  if (layout.isStacked || penTextWidth(context, words, lettering) > box.w - TITLE_PX * Math.max(0.9, unit))
-    return [];
+  const fits = penTextWidth(context, words, lettering) <= box.w - TITLE_PX * Math.max(0.9, unit);
+  if (layout.isStacked || !fits || hasRangeButtonsBesideTitle(context)) return [];
   return [text(words, box.x + box.w, box.y - chartTitleOffset(layout) + 2, lettering)];
 }

@@ -26,7 +26,7 @@ import { latencySampleOfWrite } from '../chart/latency.ts';
 import { placeDisruptionLabels } from './place-disruption-labels.ts';
 import type { LagSpikeHitArea } from './place-disruption-labels.ts';
 import { changefeedLagCurves, lagPlot, worstLagIn } from './lag-plot.ts';
-import { fitLabels, labelBoxes, rangeButtonBoxes, separateOverlappingNotes } from './chart-notes.ts';
+import { fitLabels, labelBoxes, separateOverlappingNotes } from './chart-notes.ts';
 import { designMetricPlot } from './design-plot.ts';
 import { latencyPlot } from './latency-plot.ts';
 import { AXIS_SWITCH_PX, isTradeOffSwitchOnTimeline } from './stage-content.ts';
@@ -64,6 +64,8 @@ export class StagePainter {
   /** The Raft messages drawn in the last paint. */
   messages: readonly PaintedArrow[] = [];
   parts: PaintContext['parts'] = [];
+  /** Called after each paint. The canvas is painted after React has rendered, so an overlay that reads the painter must look again. */
+  readonly listeners = new Set<() => void>();
   /** The writes drawn as dots in the last paint, and the latency plot that held them. */
   private dots: {
     readonly writes: readonly WriteRow[];
@@ -148,6 +150,7 @@ export class StagePainter {
         this.chart = { plots, axis };
         return txns === null || shown !== null ? plots : txns.withTxnLayers(context, axis, plots);
       });
+    for (const listener of this.listeners) listener();
   }
 
   /** Returns the write whose dot in the chart is nearest to a point, if one is close enough to be clicked. */
@@ -256,13 +259,12 @@ function paintChart(
     window,
     tickPx: Math.max(52, 60 * unit),
     filledTo: state.newest,
-    coveredPx: isTradeOffSwitchOnTimeline(layout, state) ? AXIS_SWITCH_PX : 0,
+    coveredPx: isTradeOffSwitchOnTimeline(layout, state) ? AXIS_SWITCH_PX : (layout.timelineCoveredPx ?? 0),
   };
   const { plots, boxes } = separateOverlappingNotes(context, layout, plotsOn(axis));
   const placed = plots.map((plot) => fitLabels(context, plot, axis, boxes));
   const costs = placeDisruptionLabels(context, axis, placed, [
     ...boxes,
-    ...rangeButtonBoxes(context),
     ...placed.flatMap((plot) => labelBoxes(context, plot, axis)),
   ]);
   const avoids = [...boxes, ...costs.boxes];

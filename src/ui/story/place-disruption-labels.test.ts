@@ -5,7 +5,7 @@ import type { SeriesWindow } from '../../model/series.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
 import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { downwardLagScale } from '../chart/scales.ts';
+import { downwardLagScale, linearScale } from '../chart/scales.ts';
 import {
   TEST_TIME_AXIS,
   testPaintContext,
@@ -180,4 +180,25 @@ test('an outage is told from the start of its shade, by its failures if it has a
 
 test('a label that is wider than its plot is shortened', () => {
   expect(Object.keys(notesOn([PD_1], {}, [], { ...LOWER_PLOT_BOX, w: 90 }).places)).toEqual(['pd-1 is do…']);
+});
+
+test('a label covers no write: it goes beside the plot’s name or its outage, or is left out', () => {
+  const costs = [{ ...spike(2, 3, down('pd-1')), of: 'writes', peak: null } as const];
+  const frame = { outcome: testOutcomeWithWaitingWrite(2_000) };
+  const context = testPaintContext({ state: { journal: testJournalWindow({ costs }) }, frame });
+  // Only the two top rows are free. The writes are in the first at a height of 0.95, and in the second at 0.88.
+  const below = rect(100, 85, 400, 200);
+  const placeAmong = (heights: number[], fromS: number, ...taken: Rect[]) => {
+    const ats = Array.from({ length: 40 }, (_, i) => (fromS + i / 10) * ONE_SECOND_IN_US);
+    const samples = ats.flatMap((at) => heights.map((value) => ({ at, value })));
+    const layers = [{ is: 'dots', samples, radius: 2, colour: '' }] as const;
+    const plot = { box: UPPER_PLOT_BOX, scale: linearScale(1), layers };
+    const { boxes } = placeDisruptionLabels(context, TEST_TIME_AXIS, [plot], [below, ...taken]);
+    return boxes.map(({ x, y }) => [Math.round(x), y]);
+  };
+  expect(placeAmong([0.88], 1)).toEqual([[202, 52]]);
+  expect(placeAmong([0.95], 1)).toEqual([[202, 67]]);
+  expect(placeAmong([0.88], 1, rect(100, 50, 120, 15))).toEqual([[222, 52]]);
+  expect(placeAmong([0.88, 0.95], 2.05)).toEqual([[110, 52]]);
+  expect(placeAmong([0.88, 0.95], 1)).toEqual([]);
 });

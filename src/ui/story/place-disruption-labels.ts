@@ -1,8 +1,8 @@
 import { haveSameRoot } from '../../model/cause.ts';
 import type { Disruption } from '../../model/disruption.ts';
 import type { LagSampleRef } from '../../model/waterfall.ts';
-import { clamp, inflateRect, overlaps, rect } from '../base/geometry.ts';
-import type { Rect } from '../base/geometry.ts';
+import { clamp, contains, inflateRect, overlaps, rect } from '../base/geometry.ts';
+import type { Point, Rect } from '../base/geometry.ts';
 import { truncateToWidth, penTextWidth } from '../base/pen.ts';
 import type { Plot, TimeAxis } from '../chart/chart.ts';
 import { yOfValue } from '../chart/plot.ts';
@@ -16,6 +16,8 @@ import type { DisruptionCauseLabel, PlotMetric } from './disruption-labels.ts';
 
 const ROW_PX = 15;
 const PADDING_PX = 3;
+/** A label keeps this far from the middle of a dot. */
+const DOT_PX = 2;
 const PEAK_REACH_PX = 12;
 
 /** A clickable area of the chart that opens the waterfall of a lag spike. */
@@ -28,7 +30,7 @@ interface Placed extends Pick<DisruptionCauseLabel, 'cost' | 'words'> {
   readonly box: Rect;
 }
 
-/** Labels outages and lag spikes with their causes, as far as the labels fit without overlapping the boxes in `taken`. */
+/** Labels outages and lag spikes with their causes, as far as the labels fit without covering a request or the boxes in `taken`. */
 export function placeDisruptionLabels(
   context: PaintContext,
   axis: TimeAxis,
@@ -44,16 +46,28 @@ export function placeDisruptionLabels(
       ({ from, to }) => to > axis.window.from && from < axis.window.to,
     );
     const labels = disruptionCauseLabels(costs, frame);
+    const data =
+      labels.length > 0 && (quantity === 'latency' || quantity === 'reads')
+        ? requestPointsOf(plot, axis)
+        : [];
     const fit = (label: DisruptionCauseLabel, beside: readonly Placed[]): Placed[] => {
       const { cost, from } = label;
       const words = truncateToWidth(context, wordsOf(label, context), plot.box.w - 4 * PADDING_PX, lettering);
       const w = penTextWidth(context, words, lettering) + 2 * PADDING_PX;
-      const box = placeOf(
-        roomOf(cost, costs, plot.box, axis),
-        w,
-        [xOfTime(axis, from) + 2, xOfTime(axis, Math.min(cost.to, now)) - w],
-        [...taken, ...[...placed, ...beside].map((each) => each.box)],
-      );
+      const texts = [...taken, ...[...placed, ...beside].map((each) => each.box)];
+      const room = roomOf(cost, costs, plot.box, axis);
+      const [start, end] = [xOfTime(axis, from) + 2, xOfTime(axis, Math.min(cost.to, now))];
+      const placeAt = (xs: readonly number[]) => placeOf(room, w, xs, texts, data);
+      // A label starts where its cause starts, or ends where its outage or spike ends. Among requests it may have to stand next to them.
+      const box =
+        placeAt([start, Math.min(start, end - w)]) ??
+        (data.length === 0
+          ? undefined
+          : placeAt([
+              ...texts.map(({ x, w: width }) => x + width + 2).filter((x) => start - w <= x && x <= end),
+              start - w - 4,
+              end + 4,
+            ]));
       return box === undefined ? [] : [{ cost, words, box }];
     };
     for (const cause of new Set(labels.map((label) => label.cause))) {
@@ -116,16 +130,27 @@ function roomOf(cost: Disruption, all: readonly Disruption[], plot: Rect, axis: 
   return { ...plot, x: left, w: right - left };
 }
 
-/** Finds a box for a label in the highest free row. The label starts where its cause starts, or else ends where its outage or spike ends. */
+/** Finds a box for a label that starts at one of `xs`, in the highest row where it covers no text and no point of `data`. */
 function placeOf(
   room: Rect,
   w: number,
-  [begins, ends]: readonly [number, number],
-  taken: readonly Rect[],
+  xs: readonly number[],
+  texts: readonly Rect[],
+  data: readonly Point[],
 ): Rect | undefined {
   if (w > room.w - 4) return undefined;
-  const xs = [begins, Math.min(begins, ends)].map((x) => clamp(x, room.x + 2, room.x + room.w - w - 2));
+  const isFree = (box: Rect) => {
+    const around = inflateRect(box, DOT_PX);
+    return !texts.some((other) => overlaps(other, box)) && !data.some((point) => contains(around, point));
+  };
   return Array.from({ length: Math.floor((room.h - 2) / ROW_PX) }, (_, row) => room.y + 2 + row * ROW_PX)
-    .flatMap((y) => xs.map((x) => rect(x, y, w, ROW_PX - 1)))
-    .find((box) => !taken.some((other) => overlaps(other, box)));
+    .flatMap((y) => xs.map((x) => rect(clamp(x, room.x + 2, room.x + room.w - w - 2), y, w, ROW_PX - 1)))
+    .find(isFree);
+}
+
+/** Returns where a plot draws the dots of requests, and the rising curves of those that wait. */
+function requestPointsOf(plot: Plot, axis: TimeAxis): Point[] {
+  return plot.layers
+    .flatMap((layer) => (layer.is === 'dots' || layer.is === 'curve' ? layer.samples : []))
+    .map(({ at, value }) => ({ x: xOfTime(axis, at), y: yOfValue(plot, value) }));
 }

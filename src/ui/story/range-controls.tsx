@@ -1,4 +1,4 @@
-import { X } from 'lucide-react';
+import { X, ZoomIn, ZoomOut } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import type { TimeRange } from '../../model/range.ts';
@@ -11,23 +11,34 @@ import { selectRange, zoomChartTo } from '../state/range.ts';
 import { say } from '../strings/index.ts';
 import { RangeMetricsTable } from '../widgets/range-metrics-table.tsx';
 
+/** In a narrower row, the buttons show icons, to leave room for the chart's title. */
+const WORDS_FROM_PX = 350;
+
 /** The buttons of a selected or zoomed range, at the right of `box`. */
 export function RangeButtons({ box }: { box: Rect }) {
   const { controller } = usePage();
   const { range, zoom } = useUi((state) => ({ range: state.range, zoom: state.zoom }));
   const words = say.range;
   const zoomed = range === null || isDeepEqual(range, zoom) ? null : range;
+  const zoomButton = (to: TimeRange | null) => {
+    const [name, Icon] = to === null ? [words.zoomOut, ZoomOut] : [words.zoomIn, ZoomIn];
+    return (
+      <button
+        type="button"
+        className="btn"
+        aria-label={name}
+        title={name}
+        onClick={() => void zoomChartTo(controller, to)}
+      >
+        {box.w < WORDS_FROM_PX ? <Icon size={14} aria-hidden="true" /> : name}
+      </button>
+    );
+  };
   return (
     <div className="range-buttons" style={rectStyle(box)}>
-      {zoom !== null && zoomed !== null && (
-        <button type="button" className="btn" onClick={() => void zoomChartTo(controller, null)}>
-          {words.zoomOut}
-        </button>
-      )}
+      {zoom !== null && zoomed !== null && zoomButton(null)}
       {/* One button zooms in and then out, so that it keeps the focus. */}
-      <button type="button" className="btn" onClick={() => void zoomChartTo(controller, zoomed)}>
-        {zoomed === null ? words.zoomOut : words.zoomIn}
-      </button>
+      {zoomButton(zoomed)}
       {range !== null && (
         <button
           type="button"

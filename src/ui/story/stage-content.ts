@@ -47,7 +47,7 @@ export function stageContentOptionsOf(
     captures: laneCountOf(composed, (frame ?? scenario.cluster).captures.length),
     chart: design === null ? 'latency' : CHART_METRIC_BY_DESIGN[design],
     hasTable: design !== null && only === null,
-    hasRange: showsRange(state, only),
+    ...rangesShown(state, only),
     hasBoard: shown === 'board',
     hasTallBoard: frame !== null && frame.streams.length > 1,
     readerZones: readWorkloadsOf(scenario).map(({ az = scenario.cluster.clientAz }) => az),
@@ -65,8 +65,9 @@ export function stageContentOptionsOf(
   };
 }
 
-function showsRange({ range, tradeOff }: UiState, only: StageContentOptions['only']): boolean {
-  return range !== null && tradeOff === null && (only === null || only === 'latency');
+function rangesShown({ range, zoom, tradeOff }: UiState, only: StageContentOptions['only']) {
+  const showsTime = tradeOff === null && (only === null || only === 'latency');
+  return { hasRange: showsTime && range !== null, isZoomed: showsTime && zoom !== null };
 }
 
 /**
@@ -104,6 +105,9 @@ export function visibleRun({ opening, scenario, frame }: UiState): {
 
 export const AXIS_SWITCH_PX = 70;
 
-export function isTradeOffSwitchOnTimeline({ isStacked, showsReads }: StageLayout, state: UiState): boolean {
-  return isStacked && showsTradeOffSwitch(state, !showsReads);
+export function isTradeOffSwitchOnTimeline(
+  { isStacked, showsReads, timelineCoveredPx }: StageLayout,
+  state: UiState,
+): boolean {
+  return isStacked && timelineCoveredPx === undefined && showsTradeOffSwitch(state, !showsReads);
 }
