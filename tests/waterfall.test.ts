@@ -74,13 +74,14 @@ describe.each(partOf([1, 2, 3]))('with seed %i', (seed) => {
     const writes = all.filter((_, i) => i < 4 || i % 100 === 0);
     expect(writes.length).toBeGreaterThan(1);
     for (const write of writes) {
-      const { rows, key, retries, ending } = must(replay(core, write), 'waterfall');
+      const { rows, key, retries, attempts = 1, ending } = must(replay(core, write), 'waterfall');
       const until = write.until ?? core.at;
       const bars = rows.flatMap((row) => row.bars).sort((a, b) => a.from - b.from);
       expect([...bars.map(({ from }) => from), until]).toEqual([write.at, ...bars.map(({ to }) => to)]);
-      expect([key, retries, ending]).toEqual([
+      expect([key, retries, attempts, ending]).toEqual([
         write.key,
         write.retries,
+        write.attempts ?? 1,
         write.isAborted ? 'aborted' : write.outcome,
       ]);
       const own = records.filter(
@@ -95,7 +96,9 @@ describe.each(partOf([1, 2, 3]))('with seed %i', (seed) => {
           expect(bars.find(({ is }) => is === 'raft')?.from).toBe(at);
       }
       if (ending === 'acked')
-        expect(rows.reduce((sum, { error, count }) => sum + (error === null ? 0 : count), 0)).toBe(retries);
+        expect(rows.reduce((sum, { error, count }) => sum + (error === null ? 0 : count), 0)).toBe(
+          retries + attempts - 1,
+        );
     }
     const worst = slowest(core);
     expect((worst.to - worst.at) / 1_000).toBeCloseTo(
@@ -195,10 +198,11 @@ test('a conflict is shown at the prewrite, not at the rollback', () => {
   const { core } = open('txn-bank');
   core.advance(S);
   const aborted = must(
-    core.journal(S / 2, S).writes.find(({ isAborted }) => isAborted),
+    core.journal(S / 2, S).writes.find(({ attempts }) => attempts === 2),
     'conflict',
   );
-  const { rows } = must(replay(core, aborted), 'waterfall');
+  const waterfall = must(replay(core, aborted), 'waterfall');
+  const { rows } = waterfall;
   expect(rows.filter(({ error }) => error !== null)).toMatchObject([
     { phase: 'prewrite', error: ['failure.error', 'WriteConflict'] },
   ]);
@@ -207,7 +211,11 @@ test('a conflict is shown at the prewrite, not at the rollback', () => {
     'Read',
     'Prewrite: WriteConflict',
     'Roll back',
+    'Prewrite',
+    'Get a commit ts',
+    'Commit the primary',
   ]);
+  expect(latencySentence(waterfall, core.frame())).toMatch(/takes [\d.]+\sms and one retry: /);
 });
 
 test('a lock wait names its holder', () => {

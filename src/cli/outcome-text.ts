@@ -85,11 +85,17 @@ function waitLines(outcome: Outcome): string[] {
 }
 
 function serviceLines({ service, atMs }: Outcome): string[] {
-  const { offered, answered, slow, failed, waiting, oldestWaitingMs, withoutServiceMs, gaps } = service;
+  const { slow, failed, waiting, withoutServiceMs, gaps } = service;
+  const { offered, answered, oldestWaitingMs } = service.writes;
   const oldest = oldestWaitingMs === null ? '' : ` (the oldest ${formatRoundedMs(oldestWaitingMs)})`;
   const counts = `${countWithNoun(offered, 'write')}: ${formatCount(answered)} answered, ${formatCount(failed)} failed, ${formatCount(waiting)} still waiting${oldest}`;
-  const slowness =
-    slow === 0 ? [] : [`${countWithNoun(slow, 'write')} ${slow === 1 ? 'was' : 'were'} only slow`];
+  const counted = (count: number, noun: string, what: string) =>
+    count === 0 ? [] : [`${countWithNoun(count, noun)} ${count === 1 ? 'was' : 'were'} ${what}`];
+  const restarts = service.offered - offered;
+  const slowness = [
+    ...counted(restarts, 'attempt', 'aborted and tried again'),
+    ...counted(slow, restarts === 0 ? 'write' : 'attempt', 'only slow'),
+  ];
   if (gaps.length === 0) return [counts, ...slowness];
   const isOpen = (gap: Gap) => (gap.untilMs === null ? 1 : 0);
   const shown = gaps

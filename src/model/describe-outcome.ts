@@ -50,7 +50,8 @@ export function describeCommandProblems({ notCarriedOut, discouraged }: Outcome)
 }
 
 export function describeWriteService(outcome: Outcome): OutcomeStatement[] {
-  const { offered, answered, failed, latency, gaps, lost, blockedThreads, failedReads } = outcome.service;
+  const { writes, failed, gaps, lost, blockedThreads, failedReads } = outcome.service;
+  const { offered, answered, slowestMs } = writes;
   const present = describeOpenOutages(outcome);
   const told = present.length > 0 ? present : tellClosedGaps(outcome);
   const hasHadGap = told.length > 0;
@@ -63,7 +64,7 @@ export function describeWriteService(outcome: Outcome): OutcomeStatement[] {
   if (present.length > 0 || failed + lost + blockedThreads > 0) return told;
   if (answered === 0) return [...told, offered === 0 ? ['outcome.no-writes'] : waitingOf(outcome)];
   if (hasHadGap) return [...told, ['outcome.answered-in-the-end', answered]];
-  return [['outcome.all-answered', answered, latency?.maxMs ?? 0], ...told];
+  return [['outcome.all-answered', answered, slowestMs ?? 0], ...told];
 }
 
 /** Describes the current and past outages and failed reads of the `reads` workloads; empty if there were none. */
@@ -141,7 +142,7 @@ function tellStopped(gaps: readonly Gap[], atMs: number): OutcomeStatement {
 }
 
 function waitingOf({ service }: Outcome): OutcomeStatement {
-  return ['outcome.waiting', service.waiting, service.oldestWaitingMs ?? 0];
+  return ['outcome.waiting', service.waiting, service.writes.oldestWaitingMs ?? 0];
 }
 
 function tellClosedGaps({ service: { gaps }, atMs }: Outcome): OutcomeStatement[] {

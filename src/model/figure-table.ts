@@ -14,6 +14,7 @@ export interface RangeMeasurements {
     readonly failed: number;
     readonly waiting: number;
     readonly retried: number;
+    readonly abortedAttempts: number;
   };
   readonly withoutServiceUs: number;
   readonly waitingUs: number;
@@ -70,7 +71,7 @@ export const FIGURES = {
   waitedWrites: count(({ writes }) => writes.latency.count - writes.quick.count),
   waitingWrites: count(({ writes }) => writes.waiting),
   failedWrites: count(({ writes }) => writes.failed),
-  /** The number of retried writes. Each counts once, at its first retry. */
+  /** The number of writes that were retried after a Region error or a timeout. Each counts once, at its first retry. */
   retriedWrites: count(({ writes }) => writes.retried),
 
   writeP50Ms: fromUs(({ writes }) => writes.latency.quantile(50)),

@@ -8,7 +8,7 @@ import type { FigureValues } from './figure-table.ts';
 /** The latency above which a write within one city counts as delayed. */
 export const WAIT_THRESHOLD_US = 50_000;
 
-/** One write of a client, from its request to its answer. A transaction counts as one write. */
+/** One write of a client, from its request to its answer. A transaction is one write, from its first attempt to its last. */
 export interface WriteRow {
   readonly request: number;
   readonly at: SimTime;
@@ -23,6 +23,8 @@ export interface WriteRow {
   /** True if the write `failed` only because of a conflict or a rollback, which counts as an answer. */
   readonly isAborted?: true;
   readonly retries: number;
+  /** How many attempts a transaction has made; absent while it has made only one. */
+  readonly attempts?: number;
 }
 
 /** How long the write took, or has taken by `now`. */

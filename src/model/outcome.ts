@@ -97,19 +97,27 @@ export function isInconclusive({ notJudged }: Outcome): boolean {
  * retry after a conflict.
  */
 export interface Service {
-  /** All writes that were begun: `answered + failed + waiting`. */
+  /** All attempts to write: `answered + failed + waiting`. A transaction makes another attempt after each abort; any other write makes one. */
   readonly offered: number;
-  /** The number of answered writes. An abort because of a conflict counts as an answer. */
+  /** The number of answered attempts. An abort because of a conflict counts as an answer. */
   readonly answered: number;
   /** The number of writes that were refused, were given up, timed out behind a lock, or have an unknown result. */
   readonly failed: number;
   readonly waiting: number;
-  /** The age of the oldest waiting write; null while no write waits. */
+  /** The age of the oldest waiting attempt; null while no write waits. */
   readonly oldestWaitingMs: number | null;
-  /** Write latency. A pending write counts with its age, and a failed one counts only if it had waited. */
+  /** The latency of attempts. A pending one counts with its age, and a failed one counts only if it had waited. */
   readonly latency: Quantiles | null;
-  /** The number of writes that took longer than network distance explains, but were answered without an outage. */
+  /** The number of attempts that took longer than network distance explains, but were answered without an outage. */
   readonly slow: number;
+  /** The figures of writes, where a transaction is one write from its first attempt to its last. `failed` and `waiting` hold for writes too. */
+  readonly writes: {
+    readonly offered: number;
+    readonly answered: number;
+    readonly oldestWaitingMs: number | null;
+    /** The greatest latency, in which a pending write counts with its age; null if there is none. */
+    readonly slowestMs: number | null;
+  };
   /** The total time in which some keys had no write service. Overlapping outages count once. */
   readonly withoutServiceMs: number;
   /** The write outages in progress and the newest ended ones, ordered by start time. */
@@ -294,6 +302,8 @@ export interface Effect {
   readonly b: number;
   /** True if the compared latency is the mean of only the undelayed writes, because some others were delayed. */
   readonly isUsual?: true;
+  /** True if the compared lag leaves out a higher one: the usual wait for a changefeed's first checkpoint, or a view's first commit. */
+  readonly isAfterStart?: true;
 }
 
 /**

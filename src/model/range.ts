@@ -15,14 +15,17 @@ export const P99_MIN_COUNT = 100;
 
 /** The metrics of a time range. A metric is null if there was nothing to measure. Percentiles are within 1 % of the exact value. */
 export interface RangeFigures extends TimeRange {
-  /** The writes that were answered in the range. A transaction counts as one, also if it was aborted. */
+  /** The writes that were answered in the range. A transaction is one write from its first attempt to its last, even if that is aborted. */
   readonly answered: number;
+  /** The attempts of transactions that a conflict, a deadlock or a rollback aborted in the range. */
+  readonly abortedAttempts: number;
   /** The writes that failed or timed out in the range. */
   readonly failed: number;
   /** The writes that at the end of the range had been waiting for longer than the cluster's network distances explain. */
   readonly waiting: number;
   /** Answered writes per second. */
   readonly writesPerS: number | null;
+  /** Answered gets and reads of `reads` workloads per second. The reads of other transactions do not count. */
   readonly readsPerS: number | null;
   /**
    * The number of latencies behind the median and the p99: answered writes, waiting ones with their age, and those that failed after a
@@ -31,11 +34,11 @@ export interface RangeFigures extends TimeRange {
   readonly latencyCount: number;
   readonly writeP50Ms: number | null;
   readonly writeP99Ms: number | null;
-  /** How many changes reached the downstream cluster in the range. */
+  /** How many raw writes reached the downstream cluster in the range. */
   readonly cdcCount: number;
   /** The p99 of the time from a write upstream until the downstream cluster has it. */
   readonly cdcP99Ms: number | null;
-  /** The median and the worst lag of whichever changefeed is furthest behind at each moment. */
+  /** The median and the worst lag of whichever changefeed is furthest behind at each moment, with the wait for its first checkpoint. */
   readonly medianLagMs: number | null;
   readonly worstLagMs: number | null;
   /** The median and the worst time span of data that a disaster would have lost. */

@@ -1,10 +1,14 @@
 import type { ProcessId } from './ids.ts';
 
 /**
- * How a write ended. `aborted`: by a conflict, which counts as an answer. `failed`: given up, with no effect. `unknown`: it may have had an
+ * How a write ended. `aborted`: by a conflict, and not tried again, which counts as an answer. `failed`: given up, with no effect. `unknown`: it may have had an
  * effect.
  */
 export type WriteResultKind = 'acked' | 'aborted' | 'failed' | 'unknown';
+
+export function isAnswer(how: WriteResultKind): boolean {
+  return how === 'acked' || how === 'aborted';
+}
 
 export type WriteOp = 'put' | 'delete' | 'cas' | 'txn';
 
@@ -27,6 +31,8 @@ export type RequestEvent =
    * long it takes.
    */
   | { readonly is: 'write-advanced'; readonly request: number }
+  /** An attempt of a transaction was aborted, and its client begins another. Both belong to one write. */
+  | { readonly is: 'write-restarted'; readonly request: number }
   /** A write ended. Only the first end after a beginning counts: a transaction is answered before its thread is free. */
   | { readonly is: 'write-ended'; readonly request: number; readonly how: WriteResultKind }
   | { readonly is: 'read-failed'; readonly client: ProcessId };

@@ -40,6 +40,12 @@ export function outcomeWith(
         blockedThreads: 0,
         failedReads: 0,
       },
+      writes: {
+        offered: service.offered ?? 0,
+        answered: service.answered ?? 0,
+        oldestWaitingMs: service.oldestWaitingMs ?? null,
+        slowestMs: service.latency?.maxMs ?? null,
+      },
       ...service,
     },
     ...{

@@ -43,7 +43,10 @@ export interface WaterfallRow {
 }
 
 /** A breakdown of one write's latency. The bars of all rows cover `at` to `to`, without a gap or an overlap. */
-export interface WriteLatencyWaterfall extends Pick<WriteRow, 'request' | 'at' | 'op' | 'key' | 'retries'> {
+export interface WriteLatencyWaterfall extends Pick<
+  WriteRow,
+  'request' | 'at' | 'op' | 'key' | 'retries' | 'attempts'
+> {
   readonly to: SimTime;
   /** How the write ended; null if it is still pending at `to`. */
   readonly ending: WriteResultKind | null;

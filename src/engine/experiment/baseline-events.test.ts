@@ -8,7 +8,7 @@ const ELECTED = { kind: 'raft.role-changed', role: 'leader', region: 2, store: 1
 
 /** Whether `event` at `at` counts as happening anyway, if `other` happens at 5 s and at 20 s without the commands. */
 function happensAnyway(other: PartialEvent, event: PartialEvent, at = 5 * S): boolean {
-  const anyway = new BaselineRunEvents();
+  const anyway = new BaselineRunEvents(1_000_000);
   for (const when of [5 * S, 20 * S]) anyway.note(fakeTraceRecord(when, other));
   return anyway.has(fakeTraceRecord(at, event));
 }

@@ -1,11 +1,4 @@
-import { US_PER_S } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
-
-/**
- * Events of two runs count as the same within this time. The runs diverge after any action, so the same timeout fires a little sooner or
- * later in each.
- */
-const APART_MAX_US = US_PER_S;
 
 /**
  * The elections and other recovery events in the baseline run, which omits the commands under test. An event that also happens there was
@@ -14,6 +7,9 @@ const APART_MAX_US = US_PER_S;
 export class BaselineRunEvents {
   private readonly moments = new Map<string, number[]>();
 
+  /** Events of two runs count as the same within `electionUs`: the runs diverge after any action, and an election's timeout is that random. */
+  constructor(private readonly electionUs: number) {}
+
   note({ at, event }: TraceRecord): void {
     const key = keyOf(event);
     if (key !== null) this.moments.set(key, [...(this.moments.get(key) ?? []), at]);
@@ -21,7 +17,7 @@ export class BaselineRunEvents {
 
   has({ at, event }: TraceRecord): boolean {
     return (
-      this.moments.get(keyOf(event) ?? '')?.some((other) => Math.abs(other - at) <= APART_MAX_US) === true
+      this.moments.get(keyOf(event) ?? '')?.some((other) => Math.abs(other - at) <= this.electionUs) === true
     );
   }
 }

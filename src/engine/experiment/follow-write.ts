@@ -7,8 +7,8 @@ import type { Run } from '../run/run.ts';
 import { RunBranch } from './branch.ts';
 import { firstChangefeedOf, WriteStepTracker } from './write-steps.ts';
 
-/** The longest that a write is followed. One that the checkpoint has not passed by then is not a typical example. */
-const FOLLOWED_US = 4_000_000;
+/** A write is followed for at most this many election timeouts. One that the checkpoint has not passed by then is not a typical example. */
+const FOLLOWED_ELECTIONS = 4;
 
 /** Runs a copy ahead, and follows the first put that is requested after `from` and reaches a Region. */
 export class NextWriteLookahead {
@@ -31,7 +31,10 @@ export class NextWriteLookahead {
   advance(itemsMax: number): boolean {
     return (
       (this.steps?.found.checkpointedAt ?? null) !== null ||
-      this.branch.advance(this.from + FOLLOWED_US, itemsMax)
+      this.branch.advance(
+        this.from + FOLLOWED_ELECTIONS * this.branch.run.watch.patience.electionUs,
+        itemsMax,
+      )
     );
   }
 

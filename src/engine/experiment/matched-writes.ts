@@ -20,7 +20,7 @@ export interface TestWriteSetup {
 
 /**
  * Matches the test writes and the writes to `ranges` between the runs with and without the commands, by key and start time. A matched pair
- * is called twins. Writes that are open or failed in either run, or were retried without the commands, are left out.
+ * is called twins. Writes that are open, failed or met a conflict in either run, or were retried without the commands, are left out.
  */
 export function matchWritesAcrossRuns(
   writes: readonly WriteRow[],
@@ -38,7 +38,7 @@ export function matchWritesAcrossRuns(
   for (const write of writes) {
     const twin = byName.get(nameOf(write));
     if (write.until === null || twin === undefined || twin.until === null || twin.retries > 0) continue;
-    if (hasWriteFailed(write) || hasWriteFailed(twin)) continue;
+    if ([write, twin].some((each) => hasWriteFailed(each) || each.attempts !== undefined)) continue;
     const both = { at: write.until, withUs: write.until - write.at, withoutUs: twin.until - twin.at };
     const usualUs = medianUs ?? both.withoutUs;
     if (testKeys.includes(write.key) && both.withUs >= SLOWED_FACTOR * Math.max(usualUs, both.withoutUs))

@@ -2,7 +2,9 @@ import { describe, expect, test } from 'vitest';
 import type { ReadClientFigures } from '../../model/experiment.ts';
 import type { Effect } from '../../model/outcome.ts';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
+import { DEFAULT_STREAMING } from '../../model/streaming/spec.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { withTimers } from '../../scenario/document/with-timers.ts';
 import { commandAt, NO_CHANGEFEED, scriptRunnerFor, THREE_PDS, tinyScenario } from '../causes/testing.ts';
 import {
   CatchUpTracker,
@@ -89,7 +91,7 @@ describe('an experiment waits while the run without the commands is worse off', 
   });
 });
 
-test('a fault or a pause is observed for 3 s, a new capture until the owner has balanced, and views for 6 s', () => {
+test('a fault or a pause is observed for two election timeouts, a new capture until the owner has balanced, and views for six checkpoints', () => {
   const tiny = tinyScenario();
   const observedS = (lines: string[], horizonS = 100, scenario = tiny) =>
     minExperimentUs(
@@ -98,9 +100,13 @@ test('a fault or a pause is observed for 3 s, a new capture until the owner has 
       { commands: [0], horizonUs: horizonS * S },
     ) / S;
   const [KILL, JOIN] = ['kill process=store-1', 'addCapture az=az-1'];
-  expect([observedS([KILL]), observedS([KILL, 'pause process=pd-1'])]).toEqual([1.4, 3]);
+  expect([observedS([KILL]), observedS([KILL, 'pause process=pd-1'])]).toEqual([1.4, 20]);
+  expect(observedS(['pause process=pd-1'], 100, withTimers(tiny, 'watchable'))).toBe(3);
   expect([observedS([JOIN]), observedS([JOIN], 8)]).toEqual([61.4, 8]);
-  expect(observedS([KILL], 100, { ...tiny, cluster: { ...tiny.cluster, streaming: [] } })).toBe(6);
+  const streaming = [
+    { ...DEFAULT_STREAMING, id: 'mv', changefeed: 'cf-1', views: [], checkpointFrequency: 2 },
+  ];
+  expect(observedS([KILL], 100, { ...tiny, cluster: { ...tiny.cluster, streaming } })).toBe(12);
 });
 
 test('raw writes live on cached timestamps while PD is lost until somebody acts', () => {

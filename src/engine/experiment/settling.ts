@@ -1,11 +1,11 @@
 import { waitNeedsUserAction } from '../../model/cause.ts';
-import type { ActionKind } from '../../model/command.ts';
 import { MIN_OBSERVATION_US } from '../../model/experiment.ts';
 import type { ExperimentSpec, ExperimentFigures } from '../../model/experiment.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { Effect } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { faultDelayUs, viewDelayUs } from '../../scenario/document/observation.ts';
 import { writesRawKeys } from '../../scenario/workloads/traits.ts';
 import { blocksAllProgress } from '../causes/wait-obstacle.ts';
 import { pdObstacle } from '../causes/pd.ts';
@@ -15,12 +15,6 @@ import type { Run } from '../run/run.ts';
 
 /** The conditions under which the comparison of a run with and without some commands may end. */
 
-/**
- * The minimum times for which runs with and without a command are compared. `LASTING_US` is for a fault, whose effect shows only when a
- * timeout or lease expires. `VIEWS_US` is for materialized views, which take several barriers to fall behind.
- */
-const LASTING_US = 3_000_000;
-const VIEWS_US = 6_000_000;
 /** Lags that differ by no more than this count as equal: two healthy lags differ by up to one step of the checkpoint. */
 const SAME_LAG_US = 250_000;
 /** A lag that has come down must stay down for this long to count as caught up. */
@@ -88,12 +82,15 @@ export function dependsOnCachedTimestamps(run: Run): boolean {
 /** The minimum time for which the runs with and without these commands are compared. */
 export function minExperimentUs(
   commands: readonly ScenarioCommand[],
-  { cluster, config }: ScenarioDoc,
+  scenario: ScenarioDoc,
   { horizonUs }: ExperimentSpec,
 ): number {
-  const has = (...kinds: ActionKind[]) => commands.some((command) => kinds.includes(command.do));
-  if (cluster.streaming !== undefined) return VIEWS_US;
-  // A new capture gets its share of spans only when the owner next balances.
-  if (has('addCapture')) return Math.min(horizonUs, config.ticdc.balanceIntervalUs + MIN_OBSERVATION_US);
-  return has('fault', 'pause') ? LASTING_US : MIN_OBSERVATION_US;
+  const addsCapture = commands.some((command) => command.do === 'addCapture');
+  return Math.max(
+    MIN_OBSERVATION_US,
+    viewDelayUs(scenario),
+    faultDelayUs(scenario, commands),
+    // A new capture gets its share of spans only when the owner next balances.
+    addsCapture ? Math.min(horizonUs, scenario.config.ticdc.balanceIntervalUs + MIN_OBSERVATION_US) : 0,
+  );
 }

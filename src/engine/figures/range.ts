@@ -10,16 +10,18 @@ export function measureTimeRange(recorded: RunWithMeasurements, range: TimeRange
   const { run, meter, analysis } = recorded;
   const to = Math.min(range.to, run.world.now);
   const from = Math.min(range.from, to);
-  const stretch = measurementsInRange(recorded, from, to);
+  // A range includes all that the chart draws in it, so also a changefeed's start.
+  const stretch = measurementsInRange(recorded, from, to, meter.changefeeds);
   const { writeP50Ms, writeP99Ms, cdcP99Ms, medianLagMs, worstLagMs, medianAtRiskMs } =
     computeFigures(stretch);
-  const { answered, failed, waiting, latency } = stretch.writes;
+  const { answered, abortedAttempts, failed, waiting, latency } = stretch.writes;
   const { reads, carried } = analysis.observations;
   const perSecond = (count: number) => (to > from ? (count * US_PER_S) / (to - from) : null);
   return {
     from,
     to,
     answered,
+    abortedAttempts,
     failed,
     waiting,
     writesPerS: perSecond(answered),

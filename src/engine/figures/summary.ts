@@ -10,7 +10,7 @@ import { readerReports } from '../reads/report.ts';
 import type { Run } from '../run/run.ts';
 import { streamingClusterSummaries } from '../streaming/index.ts';
 import { maxIgnoringNulls, worstLagSamples } from './age-log.ts';
-import type { RunMeter } from './meter.ts';
+import type { LagLogs, RunMeter } from './meter.ts';
 import { viewsAffectedByFaults } from '../../model/streaming/hit-views.ts';
 import { hasRecoveryUnderWayOrDone } from '../../model/report.ts';
 
@@ -48,8 +48,13 @@ export function summarizeTimeRange(
   };
 }
 
-export function measurementsInRange(recorded: RunWithMeasurements, from: SimTime, to: SimTime) {
-  const plain = recorded.meter.stretch(recorded.run, from, to);
+export function measurementsInRange(
+  recorded: RunWithMeasurements,
+  from: SimTime,
+  to: SimTime,
+  lags?: LagLogs,
+) {
+  const plain = recorded.meter.stretch(recorded.run, from, to, lags);
   return { ...plain, observed: observedIn(recorded, plain.lag, from, to) };
 }
 

@@ -1,4 +1,5 @@
 import type { RangeMeasurements } from '../../model/figure-table.ts';
+import { isAnswer } from '../../model/request.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { WriteEvent } from '../outcome/service.ts';
 import type { Run } from '../run/run.ts';
@@ -18,6 +19,7 @@ export class WriteTally {
   private readonly quick = new SketchedTimeSeries();
   private readonly failed = new SketchedTimeSeries();
   private readonly retried = new SketchedTimeSeries();
+  private readonly aborted = new SketchedTimeSeries();
   private waits: Wait[] = [];
   private events = 0;
 
@@ -29,9 +31,11 @@ export class WriteTally {
     if (n < this.events) return;
     this.events = n + 1;
     if (event.is === 'retried') this.retried.add(at);
+    if (event.is === 'restarted') this.aborted.add(at);
     if (event.is !== 'ended') return;
     const { how, tookUs } = event;
-    const isAnswered = how === 'acked' || how === 'aborted';
+    const isAnswered = isAnswer(how);
+    if (how === 'aborted') this.aborted.add(at);
     if (!isAnswered) this.failed.add(at);
     if (tookUs > this.waitsUs) this.waits.push({ n, request, from: at - tookUs, to: at, isAnswered });
     else if (isAnswered) this.quick.add(at, tookUs);
@@ -52,6 +56,7 @@ export class WriteTally {
       failed: this.failed.between(from, to).sketch.count,
       waiting: waiting.length,
       retried: this.retried.between(from, to).sketch.count,
+      abortedAttempts: this.aborted.between(from, to).sketch.count,
     };
     return {
       writes,
@@ -61,7 +66,7 @@ export class WriteTally {
   }
 
   isExact(from: SimTime, to: SimTime): boolean {
-    return this.quick.isExact(from, to) && this.failed.isExact(from, to);
+    return [this.quick, this.failed, this.aborted].every((each) => each.isExact(from, to));
   }
 
   /** Returns the slow writes that ended at or after `from`, and had begun by `to`. */
@@ -76,7 +81,7 @@ export class WriteTally {
 
   truncate({ world: { now }, watch }: Run): void {
     this.events = watch.service.events;
-    for (const each of [this.quick, this.failed, this.retried]) each.truncate(now);
+    for (const each of [this.quick, this.failed, this.retried, this.aborted]) each.truncate(now);
     this.waits = this.waits.filter(({ n }) => n < this.events);
   }
 

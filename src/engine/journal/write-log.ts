@@ -19,12 +19,14 @@ type Mutable<T> = { -readonly [K in keyof T]: T[K] };
  * One write in the log of writes. Each update to it stores the number of the trace record or write event that made it, so that it can be
  * undone when the run's later history is discarded.
  */
-interface Entry extends Mutable<Omit<WriteRow, 'ts' | 'retries' | 'outcome' | 'isAborted'>> {
+interface Entry extends Mutable<Omit<WriteRow, 'ts' | 'retries' | 'outcome' | 'isAborted' | 'attempts'>> {
   outcome: WriteResultKind | null;
   readonly first: WriteEvent['n'];
   last: WriteEvent['n'];
   stamp: Stamp | null;
   retries: readonly Mark[];
+  /** The write events at which a transaction began a further attempt. */
+  restarts: readonly Mark[];
 }
 
 /** A position in a run, as the number of trace records and write events before it. */
@@ -55,12 +57,13 @@ export class WriteLog {
   private entries: Entry[] = [];
   private readonly open = new Map<number, Entry>();
 
-  /** Records the start or end of a write. Events that a replay repeats are ignored. */
+  /** Records the start, a further attempt or the end of a write. Events that a replay repeats are ignored. */
   noteWrite(event: WriteEvent): void {
     if (event.n < this.events) return;
     this.events = event.n + 1;
     if (event.is === 'began') this.begin(event);
     else if (event.is === 'ended') this.end(event);
+    else if (event.is === 'restarted') this.restart(event);
   }
 
   note({ n, at, event }: TraceRecord): void {
@@ -89,6 +92,7 @@ export class WriteLog {
       if (entry.last >= writes) Object.assign(entry, { until: null, outcome: null, last: -1 });
       while (entry.stamp !== null && entry.stamp.n >= records) entry.stamp = entry.stamp.earlier;
       if (entry.retries.length > 0) entry.retries = entry.retries.filter(({ n }) => n < records);
+      if (entry.restarts.length > 0) entry.restarts = entry.restarts.filter(({ n }) => n < writes);
       if (entry.until === null) this.open.set(entry.request, entry);
     }
   }
@@ -106,11 +110,12 @@ export class WriteLog {
   /** Returns the writes that were under way at some moment from `from` to `to`, in their state at `to`. */
   between(from: SimTime, to: SimTime): WriteRow[] {
     const rows: WriteRow[] = [];
-    for (const { request, at, op, key, stamp, until, outcome, retries } of this.entries) {
+    for (const { request, at, op, key, stamp, until, outcome, retries, restarts } of this.entries) {
       if (at > to) break;
       if (until !== null && until < from) continue;
       const isOver = until !== null && until <= to;
       const ending = isOver ? outcome : null;
+      const attempts = restarts.length === 0 ? 1 : 1 + restarts.filter((each) => each.at <= to).length;
       rows.push({
         request,
         at,
@@ -120,6 +125,7 @@ export class WriteLog {
         until: isOver ? until : null,
         ...(ending === 'aborted' ? { outcome: 'failed', isAborted: true } : { outcome: ending }),
         retries: retries.length === 0 ? 0 : retries.filter((retry) => retry.at <= to).length,
+        ...(attempts > 1 && { attempts }),
       });
     }
     return rows;
@@ -137,6 +143,7 @@ export class WriteLog {
       stamp: null,
       last: -1,
       retries: NO_RETRIES,
+      restarts: NO_RETRIES,
     };
     this.entries.push(entry);
     this.open.set(request, entry);
@@ -144,6 +151,11 @@ export class WriteLog {
     const keptFrom = must(this.entries.at(-KEPT_MAX), 'oldest kept write').at;
     this.entries = this.entries.filter((each) => each.at >= keptFrom || each.until === null);
     this.keptFrom = keptFrom;
+  }
+
+  private restart({ n, at, request }: WriteEvent): void {
+    const entry = this.open.get(request);
+    if (entry !== undefined) entry.restarts = [...entry.restarts, { n, at }];
   }
 
   private end({ n, at, request, how }: WriteEvent & { is: 'ended' }): void {

@@ -77,7 +77,7 @@ describe('two variants', () => {
     const quick = storyOf('ddl-every-kind', { untilUs: 6_000_000 });
     const slow = { ...quick, config: { ...quick.config, disk: { ...quick.config.disk, fsyncUs: 20_200 } } };
     expect(between(quick, slow)).toMatchObject([
-      { figure: 'latency', a: expect.closeTo(9, -0.5), b: expect.closeTo(77, -1) },
+      { figure: 'latency', a: expect.closeTo(9, -0.5), b: expect.closeTo(82, -1) },
     ]);
   });
 

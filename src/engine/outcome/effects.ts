@@ -18,6 +18,7 @@ const WAITS_MIN = 4;
 const SERVICE_SHARE = 0.25;
 const LATENCY_MIN_US = 300;
 const LATENCY_SHARE = 0.1;
+const FEW_FAILURES_SHARE = 0.05;
 /** The smallest difference in lag that counts: two healthy lags differ by up to one step of the checkpoint, or one barrier. */
 export const LAG_DIFFERENCE_MIN_US = 500_000;
 /**
@@ -44,7 +45,7 @@ export function metricDifferencesOf(a: ExperimentFigures, b: ExperimentFigures, 
     ...readers.lacks,
     ...restartDifferences(a, b),
     ...lagDifferences(a, b),
-    ...latencyDifferences(a, b, differsInSlowWrites ? 'meanWriteMs' : 'quickWriteMs'),
+    ...latencyDifferences(a, b, differsInSlowWrites),
   ];
   // Do not compare traffic if the runs differ in availability: heartbeats continue while writes wait, so an outage would look like more
   // bytes per write. A change in the read clients' traffic is reported separately.
@@ -72,25 +73,40 @@ function differing(
 
 function lagDifferences(a: ExperimentFigures, b: ExperimentFigures): Effect[] {
   return b.lags
-    .flatMap(({ id, worstUs }): Effect[] => {
-      const otherUs = a.lags.find((each) => each.id === id)?.worstUs ?? worstUs;
-      return differ(otherUs, worstUs, LAG_DIFFERENCE_MIN_US, 0)
-        ? [{ figure: 'lag', subject: id, a: otherUs / US_PER_MS, b: worstUs / US_PER_MS }]
-        : [];
+    .flatMap((own): Effect | [] => {
+      const other = a.lags.find(({ id }) => id === own.id) ?? own;
+      if (!differ(other.worstUs, own.worstUs, LAG_DIFFERENCE_MIN_US, 0)) return [];
+      const isAfterStart = own.isAfterStart ?? other.isAfterStart;
+      return {
+        figure: 'lag',
+        subject: own.id,
+        a: other.worstUs / US_PER_MS,
+        b: own.worstUs / US_PER_MS,
+        ...(isAfterStart && { isAfterStart }),
+      };
     })
     .sort((one, next) => Math.abs(next.b - next.a) - Math.abs(one.b - one.a));
 }
 
-/** Returns the difference in mean latency, unless the faster run also has more failed writes, which is no gain. */
+/**
+ * Returns the difference in mean latency: of all writes if the runs differ in their slow ones, or else of the usual writes. A run that is
+ * faster because its writes fail has gained nothing. One failure can lower the mean of all writes, but it takes many to move the usual one.
+ */
 function latencyDifferences(
   a: ExperimentFigures,
   b: ExperimentFigures,
-  mean: 'meanWriteMs' | 'quickWriteMs',
+  differsInSlowWrites: boolean,
 ): Effect[] {
-  const leavesOut = mean === 'quickWriteMs' && a.waitedWrites + b.waitedWrites > 0;
-  return differing('latency', a[mean], b[mean], LATENCY_MIN_US / US_PER_MS, LATENCY_SHARE)
-    .filter((effect) => (effect.b - effect.a) * (b.failedWrites - a.failedWrites) >= 0)
-    .map((effect) => (leavesOut ? { ...effect, isUsual: true } : effect));
+  const of = (mean: 'meanWriteMs' | 'quickWriteMs', failuresMax: number) =>
+    differing('latency', a[mean], b[mean], LATENCY_MIN_US / US_PER_MS, LATENCY_SHARE).filter(
+      (effect) => Math.sign(effect.b - effect.a) * (a.failedWrites - b.failedWrites) <= failuresMax,
+    );
+  const ofAll = differsInSlowWrites ? of('meanWriteMs', 0) : [];
+  if (ofAll.length > 0) return ofAll;
+  const leavesOut = a.waitedWrites + b.waitedWrites > 0;
+  return of('quickWriteMs', FEW_FAILURES_SHARE * Math.min(a.writes, b.writes)).map((effect) =>
+    leavesOut ? { ...effect, isUsual: true } : effect,
+  );
 }
 
 /**

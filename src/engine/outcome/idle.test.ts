@@ -200,7 +200,9 @@ test('in any mix of actions the counts add up, nothing is written after draining
       expect(latency?.count ?? 0).toSatisfy((count: number) => count >= offered - failed && count <= offered);
       expect(withoutServiceMs).toBeLessThanOrEqual(outcome.atMs);
       const writesShown = page.journal(0, at).writes;
-      if (offered <= 500) expect(writesShown.length).toBe(offered);
+      if (offered > 500) return;
+      expect(writesShown.length).toBe(outcome.service.writes.offered);
+      expect(writesShown.reduce((sum, { attempts = 1 }) => sum + attempts, 0)).toBe(offered);
     }),
     { numRuns: drawsOf(16) },
   );

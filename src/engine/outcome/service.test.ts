@@ -103,6 +103,8 @@ test('an abort by a conflict is an answer, and transactions have reads', () => {
   expect(aborted).toBeGreaterThan(10);
   expect(outcome.service.failed).toBe(0);
   expect(outcome.service.answered).toBeGreaterThanOrEqual(aborted + (latency.write?.count ?? Infinity));
+  expect(outcome.service.answered - outcome.service.writes.answered).toBe(aborted);
+  expect(outcome.service.writes.slowestMs).toBeCloseTo(latency.write?.maxMs ?? NaN, 0);
   expect(latency.read?.count).toBeGreaterThan(aborted);
 });
 
@@ -157,6 +159,16 @@ describe('no way of stopping the system reads as ok', () => {
       ['workload.deletePercent=0', 'workload.readPercent=100'],
     );
     expect(outcome).toMatchObject({ result: 'degraded', service: { offered: 0, blockedThreads: 4 } });
+  });
+
+  test('reads that are given up', () => {
+    const outcome = outcomeOf(
+      storyWithoutCommands('first-light', 8),
+      ['1s kill process=store-2', '1s kill process=store-3'],
+      ['workload.deletePercent=0', 'workload.readPercent=100', 'limits={"client.op-seconds":2}'],
+    );
+    expect(outcome.result).toBe('degraded');
+    expect(outcome.service.failedReads).toBeGreaterThan(0);
   });
 });
 

@@ -5,12 +5,14 @@ import type { Service } from '../../model/outcome.ts';
 import { quantilesOf } from '../../model/quantiles.ts';
 import { isReadClient } from '../../model/reads.ts';
 import { rangeContains } from '../../model/region.ts';
+import { isAnswer } from '../../model/request.ts';
 import type { RequestEvent, WriteResultKind, WriteOp } from '../../model/request.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
+import { maxIgnoringNulls } from '../figures/age-log.ts';
 import { updateReadClientDowntimes } from '../reads/downtimes.ts';
 import type { ReadClientDowntime } from '../reads/downtimes.ts';
 import { clientActor, clientProcesses } from '../servers/clients.ts';
@@ -22,18 +24,24 @@ import { RegionOutageTracker } from './outages.ts';
 import { isRefusalOver, addWriteRefusalPeriod } from './refusals.ts';
 import type { WriteRefusalPeriod } from './refusals.ts';
 
-/** The start, first retry or end of a client's write. `n` numbers these events in order, like trace records. */
+/**
+ * The start, first retry or end of a client's write, or a further attempt of a transaction. `n` numbers these events in order, like trace
+ * records.
+ */
 export type WriteEvent = { readonly n: number; readonly at: SimTime; readonly request: number } & (
   | { readonly is: 'began'; readonly op: WriteOp; readonly key: string }
-  | { readonly is: 'retried' }
+  | { readonly is: 'retried' | 'restarted' }
   | { readonly is: 'ended'; readonly how: WriteResultKind; readonly tookUs: number }
 );
 
 export type WriteListener = (event: WriteEvent) => void;
 
+/** The present attempt of a write. An abort is an answer, so gaps in service are judged by attempts. */
 interface OpenWrite {
   readonly client: ProcessId;
+  /** When this attempt began, and when the write's first did. */
   readonly at: SimTime;
+  readonly firstAt: SimTime;
   readonly key: string;
   /** The keys and zone that the write was waiting for at the last sample; null until it is slow. */
   readonly awaited: (UnservedKeyRange & { readonly zone: ZoneId }) | null;
@@ -63,7 +71,7 @@ const SLOW_US = US_PER_S;
 const LOCKED_US = 3 * US_PER_S;
 const LOCK_SEEN_US = US_PER_S;
 
-/** Counts every write that clients send, and the periods in which they had no service. */
+/** Counts every attempt to write, and the periods in which they had no service. */
 export class WriteAvailabilityMeter {
   readonly outages: RegionOutageTracker;
   /** How many {@link WriteEvent}s there have been. */
@@ -71,11 +79,16 @@ export class WriteAvailabilityMeter {
   readerStops: readonly ReadClientDowntime[] = [];
   /** The Regions that refuse writes now. The list is replaced, never mutated. */
   refusals: readonly WriteRefusalPeriod[] = [];
+  /** The attempts that took longer than network distance explains, but were answered without a gap in service. */
+  slow = 0;
   private answered = 0;
-  private slow = 0;
+  /** The aborted attempts that another followed. */
+  private restarts = 0;
+  /** The greatest latency of a write that has ended, with all its attempts. */
+  private slowestUs: number | null = null;
   private failed = 0;
   private failedReads = 0;
-  /** The unanswered writes by request id, oldest first. */
+  /** The unanswered writes by request id, the oldest attempt first. */
   private open = new Map<number, OpenWrite>();
   private ended = new QuantileSketch();
   private gaps = new ServiceGapLog();
@@ -103,6 +116,10 @@ export class WriteAvailabilityMeter {
       this.end(event.request, event.how, world, tell);
       return;
     }
+    if (event.is === 'write-restarted') {
+      this.restart(event.request, world, tell);
+      return;
+    }
     if (event.is === 'write-advanced') {
       const age = world.now - (this.open.get(event.request)?.at ?? world.now);
       this.setGrace(event.request, SLOW_US, world.now, age);
@@ -114,17 +131,7 @@ export class WriteAvailabilityMeter {
       return;
     }
     const { client, request, op, key } = event;
-    this.open.set(request, {
-      client,
-      at: world.now,
-      key,
-      awaited: null,
-      overtakenAt: world.now,
-      servedUs: 0,
-      graceUs: this.graceOf(SLOW_US),
-      isRetried: false,
-      lock: null,
-    });
+    this.beginAttempt(request, { client, key, firstAt: world.now, isRetried: false }, world.now);
     tell({ is: 'began', n: this.events++, at: world.now, request, op, key });
   }
 
@@ -180,12 +187,12 @@ export class WriteAvailabilityMeter {
     if (since < now) this.gaps.cover(since, now);
   }
 
-  /** True if a write has been open for longer than the network distances explain. */
+  /** True if an attempt has been open for longer than the network distances explain. */
   private hasSlowWrite(now: SimTime): boolean {
     return now - (this.oldestAt ?? now) > this.patience.waitsUs;
   }
 
-  /** True if a gap in service is open, or a write is slow. */
+  /** True if a gap in service is open, or an attempt is slow. */
   isWaiting(now: SimTime): boolean {
     return this.hasSlowWrite(now) || this.openSince(now) < now;
   }
@@ -207,12 +214,13 @@ export class WriteAvailabilityMeter {
 
   /** How long the oldest write has waited; null unless that is longer than the network distances explain. */
   oldestWaitingUs(now: SimTime): number | null {
-    return this.hasSlowWrite(now) ? now - (this.oldestAt ?? now) : null;
+    const us = this.oldestAgeUs(now) ?? 0;
+    return us > this.patience.waitsUs ? us : null;
   }
 
-  /** How long each open write has waited, oldest first. */
+  /** How long each open write has waited since its first attempt. */
   ages(now: SimTime): number[] {
-    return [...this.open.values()].map(({ at }) => now - at);
+    return [...this.open.values()].map(({ firstAt }) => now - firstAt);
   }
 
   withoutServiceUs(now: SimTime): number {
@@ -231,7 +239,9 @@ export class WriteAvailabilityMeter {
   report(world: World): Omit<Service, 'lost' | 'waits'> {
     const { now } = world;
     const { answered, slow, failed, failedReads } = this;
-    const ages = this.ages(now);
+    const ages = [...this.open.values()].map(({ at }) => now - at);
+    const oldestUs = this.oldestAgeUs(now);
+    const slowestUs = maxIgnoringNulls([this.slowestUs, oldestUs]);
     const latency = this.ended.clone();
     for (const us of ages) latency.add(us);
     const unserved = [...this.open.values()].filter(({ at, graceUs }) => now - at > graceUs);
@@ -247,6 +257,12 @@ export class WriteAvailabilityMeter {
       oldestWaitingMs: ages[0] === undefined ? null : ages[0] / US_PER_MS,
       latency: quantilesOf(latency),
       slow,
+      writes: {
+        offered: answered + failed + ages.length - this.restarts,
+        answered: answered - this.restarts,
+        oldestWaitingMs: oldestUs === null ? null : oldestUs / US_PER_MS,
+        slowestMs: slowestUs === null ? null : slowestUs / US_PER_MS,
+      },
       withoutServiceMs: this.withoutServiceUs(now) / US_PER_MS,
       gaps: this.gaps.list(open, now),
       stalled: now - this.openSince(now) > this.patience.electionUs,
@@ -260,6 +276,8 @@ export class WriteAvailabilityMeter {
     const copy = new WriteAvailabilityMeter(this.patience, this.isServedByDatabase, this.outages.clone());
     copy.events = this.events;
     copy.answered = this.answered;
+    copy.restarts = this.restarts;
+    copy.slowestUs = this.slowestUs;
     copy.refusals = this.refusals;
     copy.slow = this.slow;
     copy.readerStops = this.readerStops;
@@ -276,6 +294,10 @@ export class WriteAvailabilityMeter {
 
   private get oldestAt(): SimTime | null {
     return this.open.values().next().value?.at ?? null;
+  }
+
+  private oldestAgeUs(now: SimTime): number | null {
+    return maxIgnoringNulls(this.ages(now));
   }
 
   /** When the oldest ongoing gap in service began; `now` if there is none. */
@@ -322,24 +344,60 @@ export class WriteAvailabilityMeter {
       .length;
   }
 
+  private beginAttempt(
+    request: number,
+    { client, key, firstAt, isRetried }: Pick<OpenWrite, 'client' | 'key' | 'firstAt' | 'isRetried'>,
+    at: SimTime,
+  ): void {
+    this.open.set(request, {
+      client,
+      at,
+      firstAt,
+      key,
+      awaited: null,
+      overtakenAt: at,
+      servedUs: 0,
+      graceUs: this.graceOf(SLOW_US),
+      isRetried,
+      lock: null,
+    });
+  }
+
+  private restart(request: number, world: World, tell: WriteListener): void {
+    const write = this.open.get(request);
+    if (write === undefined) return;
+    this.endAttempt(request, write, 'aborted', world);
+    this.restarts++;
+    this.beginAttempt(request, write, world.now);
+    tell({ is: 'restarted', n: this.events++, at: world.now, request });
+  }
+
   private end(request: number, how: WriteResultKind, world: World, tell: WriteListener): void {
     const write = this.open.get(request);
     if (write === undefined) return;
+    this.endAttempt(request, write, how, world);
+    const { now } = world;
+    const tookUs = now - write.firstAt;
+    const hasWaited = tookUs > this.patience.waitsUs;
+    if (hasWaited) this.waits.cover(write.firstAt, now);
+    if (hasWaited || isAnswer(how)) this.slowestUs = Math.max(this.slowestUs ?? 0, tookUs);
+    tell({ is: 'ended', n: this.events++, at: now, request, how, tookUs });
+  }
+
+  private endAttempt(request: number, write: OpenWrite, how: WriteResultKind, world: World): void {
     const { now } = world;
     const tookUs = now - write.at;
-    const isAnswered = how === 'acked' || how === 'aborted';
+    const isAnswered = isAnswer(how);
     this.open.delete(request);
     // Leave a write that fails at once out of the latencies, where it would look fast.
     if (isAnswered || tookUs > this.patience.waitsUs) this.ended.add(tookUs);
     if (isAnswered) this.answered++;
     else this.failed++;
     if (tookUs > this.patience.waitsUs) {
-      this.waits.cover(write.at, now);
       if (isAnswered && tookUs <= write.graceUs) this.slow++;
       else this.gaps.close(gapOf(isAnswered ? { ...write, overtakenAt: now } : write, world), now);
     }
     if (isAnswered && this.hasSlowWrite(now)) this.noteOvertaken(write, world);
-    tell({ is: 'ended', n: this.events++, at: now, request, how, tookUs });
   }
 
   private onRetried(request: number, at: SimTime, tell: WriteListener): void {

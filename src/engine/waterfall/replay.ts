@@ -85,6 +85,8 @@ export class WriteReplay {
         ending: null,
         error: null,
       };
+    if (event.is === 'restarted' && this.write?.ending === null)
+      Object.assign(this.write, { error: null, attempts: (this.write.attempts ?? 1) + 1 });
     if (event.is === 'ended' && this.write?.ending === null) this.write.ending = event.how;
   }
 

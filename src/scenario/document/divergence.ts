@@ -5,6 +5,7 @@ import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { firstDifferingTime, sortCommands } from './commands.ts';
 import type { ScenarioDoc } from './document.ts';
+import { faultDelayUs } from './observation.ts';
 
 /** The first moment at which the runs of two scenarios can differ; Infinity if they never do. */
 export function firstDivergenceOf(a: ScenarioDoc, b: ScenarioDoc): SimTime {
@@ -24,5 +25,7 @@ export function endsTooSoonAfterDivergence(
   { atMs, atRest }: Outcome,
 ): boolean {
   const from = firstDivergenceOf(a, b);
-  return !atRest && from !== Infinity && atMs * US_PER_MS - from < MIN_OBSERVATION_US;
+  const first = [...a.commands, ...b.commands].filter(({ at }) => at === from);
+  const neededUs = Math.max(MIN_OBSERVATION_US, faultDelayUs(b, first));
+  return !atRest && from !== Infinity && atMs * US_PER_MS - from < neededUs;
 }

@@ -17,8 +17,8 @@ import { say } from '../strings/index.ts';
  */
 const SLOWER_BY_MS = { withLoad: 20, withoutLoad: 500 };
 
-/** The maximum simulated length of the slow-disk example. A slower disk shows its effect at once, and the user has to wait for six runs. */
-const LONGEST_US = 6 * US_PER_S;
+/** The simulated length of the slow-disk example. A slower disk shows its effect at once, and the user has to wait for six runs. */
+const LENGTH_US = 6 * US_PER_S;
 
 export interface ExampleVariant {
   readonly question: string;
@@ -40,10 +40,16 @@ export function exampleVariantFor(scenario: ScenarioDoc): ExampleVariant {
   }
   const ms = SLOWER_BY_MS[scenario.workload.length > 0 ? 'withLoad' : 'withoutLoad'];
   const set = [`config.disk.fsyncUs=${scenario.config.disk.fsyncUs + ms * US_PER_MS}`];
+  // On production timers the load or the script may begin only after that length.
+  const starts = [
+    ...scenario.workload.map(({ startAtUs }) => startAtUs),
+    ...scenario.commands.map(({ at }) => at),
+  ];
+  const busyUntil = starts.length === 0 ? 0 : Math.min(...starts) + LENGTH_US / 2;
   return {
     question: words.slowDisks(ms),
     changes: { ...NO_VARIANT_CHANGES, set },
-    until: Math.min(scenario.untilUs, LONGEST_US),
+    until: Math.min(scenario.untilUs, Math.max(LENGTH_US, busyUntil)),
   };
 }
 

@@ -9,7 +9,7 @@ import type { VariantChanges } from '../../scenario/document/variant.ts';
 import { formatChanges, NO_VARIANT_CHANGES, parseChanges } from '../../scenario/document/variant.ts';
 import { endsTooSoonAfterDivergence } from '../../scenario/document/divergence.ts';
 import { describeRunDifference } from '../narration/describe-difference.ts';
-import { COMPARED_RUN_KEYS } from '../state/comparison.ts';
+import { COMPARED_RUN_KEYS, defaultComparisonEnd } from '../state/comparison.ts';
 import { seconds } from '../strings/format.ts';
 import type { ComparedRunResult, RunComparison } from '../state/comparison.ts';
 import { usePage, useUi } from '../state/context.ts';
@@ -21,9 +21,6 @@ import { CompareForm } from './compare-form.tsx';
 import { ComparedMetricsTable } from './compared-metrics-table.tsx';
 import { exampleVariantFor } from './example.ts';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
-
-/** By default, a comparison runs at least this far unless the scenario ends earlier, since a run that has hardly begun says little. */
-const LEAST_US = 10_000_000;
 
 /**
  * The tool that compares a run with a variant on the same client requests: the differences beyond random variation, and the metrics of
@@ -54,10 +51,9 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
   const progress = useUi((state) => state.variant);
   const [until, setUntil] = useState(() => {
     const { comparedUntil, newest } = store.getState();
-    const end = interactiveEndTime(scenario);
     return comparedUntil === null
-      ? seconds(Math.min(end, Math.max(newest, LEAST_US)))
-      : formatSeconds(Math.min(end, comparedUntil));
+      ? seconds(defaultComparisonEnd(scenario, newest))
+      : formatSeconds(Math.min(interactiveEndTime(scenario), comparedUntil));
   });
   const [linkError, setLinkError] = useState(start.ok ? null : start.error);
   const stop = () => store.getState().variant?.stop();

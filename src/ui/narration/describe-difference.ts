@@ -28,15 +28,18 @@ export function describeRunDifference(
 
 function listOf(effects: readonly Effect[]): string {
   const words = say.difference;
-  const clauses = effects.slice(0, CLAUSES_MAX).map(clauseOf);
+  // "Once started" is said once, and holds for the lags that follow.
+  const first = effects.find(({ isAfterStart }) => isAfterStart);
+  const clauses = effects.slice(0, CLAUSES_MAX).map((effect) => clauseOf(effect, effect === first));
   const left = effects.length - clauses.length;
   return words.list(left > 0 ? [...clauses, words.more(left)] : clauses);
 }
 
-function clauseOf({ figure, subject, a, b, isUsual }: Effect): string {
+function clauseOf({ figure, subject, a, b, isUsual }: Effect, tellsStart: boolean): string {
   const words = say.difference;
   switch (figure) {
     case 'lag':
+      return words[tellsStart ? 'lagAfterStart' : 'lag'](subject ?? '', b, a);
     case 'violation':
     case 'viewsRestarted':
       return words[figure](subject ?? '', b, a);

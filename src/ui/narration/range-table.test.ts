@@ -4,7 +4,16 @@ import { formatTimeRange, timeRangeTableNote, timeRangeTableRows } from './range
 import type { RangeTableOptions } from './range-table.ts';
 
 const EMPTY: RangeFigures = {
-  ...{ from: 0, to: 2_000_000, answered: 0, failed: 0, waiting: 0, writesPerS: 0, readsPerS: 0 },
+  ...{
+    from: 0,
+    to: 2_000_000,
+    answered: 0,
+    abortedAttempts: 0,
+    failed: 0,
+    waiting: 0,
+    writesPerS: 0,
+    readsPerS: 0,
+  },
   ...{ latencyCount: 0, writeP50Ms: null, writeP99Ms: null, cdcCount: 0, cdcP99Ms: null },
   ...{ medianLagMs: null, worstLagMs: null, medianAtRiskMs: null, worstAtRiskMs: null },
   ...{ crossZoneBytes: null, streams: [], isExact: true },

@@ -70,6 +70,11 @@ export function timeRangeTableRows(
       words.unanswered,
       ({ failed, waiting }) => [formatCount(failed), formatCount(waiting)],
     ),
+    ...rowIf(
+      ({ abortedAttempts }) => abortedAttempts > 0,
+      words.aborted,
+      ({ abortedAttempts }) => [formatCount(abortedAttempts)],
+    ),
     row(words.latency, (each) => [latency(each.writeP50Ms), p99(each.writeP99Ms, each.latencyCount)]),
     ...rowIf(
       ({ readsPerS }) => hasReads && (readsPerS ?? 0) > 0,

@@ -5,6 +5,7 @@ import type { Effect } from '../../model/outcome.ts';
 import type { SeriesWindow } from '../../model/series.ts';
 import type { Report } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
+import { interactiveEndTime, settleTimeUs } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { significantRunDifferences } from './run-differences.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
@@ -27,6 +28,17 @@ export interface RunComparison {
 /** The worker's time budget per call: short enough that the progress bar moves and a cancellation is noticed. */
 const BUDGET_MS = 150;
 const POINTS = 240;
+
+/** A run that has hardly begun says little. */
+const LEAST_US = 10_000_000;
+
+/**
+ * Returns how far two runs are compared unless the user says otherwise: as far as the open run has been computed, and far enough for a
+ * failure to be over, unless the scenario ends earlier.
+ */
+export function defaultComparisonEnd(scenario: ScenarioDoc, newest: SimTime): SimTime {
+  return Math.min(interactiveEndTime(scenario), Math.max(newest, LEAST_US, settleTimeUs(scenario.config)));
+}
 
 /**
  * Runs two scenarios up to `to`, in parallel, each in its own engine. `progress` is called with the fraction done, before both runs are

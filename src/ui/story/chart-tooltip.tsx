@@ -17,6 +17,7 @@ export function writeTooltipText(write: WriteRow, now: SimTime): string {
   const took = [
     formatDuration(latencySampleOfWrite(write, now).value),
     words[fateOf(write, now)],
+    write.attempts === undefined ? '' : words.attempts(write.attempts),
     `${write.op} ${keyInSentence(write.key)}`,
   ];
   return `${took.filter((part) => part !== '').join(' · ')}\n${words.sent(formatTimeToMs(write.at), write.retries)}`;

@@ -20,13 +20,13 @@ type Names = Pick<Frame, 'azs' | 'tables'>;
 export const waterfallStrings = () => lazyStrings('waterfall', inEnglish);
 
 export function latencySentence(write: WriteLatencyWaterfall, names: Names): string {
-  const { op, key, at, to, ending, retries } = write;
+  const { op, key, at, to, ending, retries, attempts = 1 } = write;
   const words = waterfallStrings();
   const subject = words.subject(op, key === '' ? null : replaceAccountKeys(`“${key}”`));
   return words.sentence(
     subject,
     words.took[ending ?? 'waiting'](formatDuration(to - at)),
-    retries,
+    retries + attempts - 1,
     reasonOf(write, names),
   );
 }

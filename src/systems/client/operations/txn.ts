@@ -188,9 +188,7 @@ class WorkloadTxn implements TxnHost {
         answerStatement(slot, isAsked ? ['answer.txn-rolled-back'] : ['answer.txn-failed', error], host, ctx);
         // An application retries after a conflict or a deadlock. After a lock timeout it has waited in vain.
         const how = abortReasonOf(error) === 'lockTimeout' ? 'failed' : 'aborted';
-        ctx.report({ is: 'write-ended', request, how });
-        const next = isRetried ? txn.writeOf(slot) : null;
-        if (next !== null) ctx.report({ is: 'write-began', client, request, ...next });
+        ctx.report(isRetried ? { is: 'write-restarted', request } : { is: 'write-ended', request, how });
         return;
       }
       case 'aborted':

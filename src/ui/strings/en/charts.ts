@@ -26,6 +26,7 @@ export const chartStringsEn = {
     rows: {
       writes: 'Writes · a second',
       unanswered: 'Failed · still waiting',
+      aborted: 'Attempts aborted',
       latency: 'Median · p99',
       reads: 'Reads a second',
       cdc: 'CDC p99 · worst lag',
@@ -47,6 +48,7 @@ export const chartStringsEn = {
       failed: 'failed',
       aborted: 'aborted',
       unknown: 'outcome unknown',
+      attempts: (count: number) => `${count} attempts`,
       sent: (moment: string, retries: number) =>
         `sent at ${moment} · ${retries === 0 ? 'no' : retries} ${retries === 1 ? 'retry' : 'retries'}`,
     },

@@ -70,6 +70,8 @@ export const outcomeStringsEn = {
       `writes usually take ${formatRoundedMs(ms)}, not ${formatRoundedMs(otherMs)}`,
     lag: (id: string, ms: number, otherMs: number) =>
       `${id} is up to ${formatRoundedMs(ms)} behind, not ${formatRoundedMs(otherMs)}`,
+    lagAfterStart: (id: string, ms: number, otherMs: number) =>
+      `once started, ${id} is up to ${formatRoundedMs(ms)} behind, not ${formatRoundedMs(otherMs)}`,
     lost: (lost: number, other: number) =>
       `${formatCount(lost)} acknowledged ${lost === 1 ? 'change is' : 'changes are'} lost, not ${formatCount(other)}`,
     violation: (check: string, many: number, other: number) => {

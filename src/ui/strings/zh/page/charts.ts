@@ -25,6 +25,7 @@ export const chartStringsZh: TranslationOf<typeof english> = {
     rows: {
       writes: '写入 · 每秒',
       unanswered: '失败 · 仍在等待',
+      aborted: '中止的尝试',
       latency: '中位数 · p99',
       reads: '每秒读取',
       cdc: 'CDC p99 · 最大延迟',
@@ -46,6 +47,7 @@ export const chartStringsZh: TranslationOf<typeof english> = {
       failed: '失败',
       aborted: '已中止',
       unknown: '结果未知',
+      attempts: (count) => `尝试 ${count} 次`,
       sent: (moment, retries) => `${moment} 发出 · ${retries === 0 ? '未重试' : `重试 ${retries} 次`}`,
     },
   },

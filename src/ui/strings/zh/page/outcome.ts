@@ -56,6 +56,8 @@ export const outcomeStringsZh: TranslationOf<typeof english> = {
     usualLatency: (ms, otherMs) => `写入通常耗时 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
     latency: (ms, otherMs) => `写入平均耗时 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
     lag: (id, ms, otherMs) => `${id} 最多落后 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
+    lagAfterStart: (id, ms, otherMs) =>
+      `${id} 启动后最多落后 ${formatRoundedMs(ms)}，而不是 ${formatRoundedMs(otherMs)}`,
     lost: (lost, other) => `丢失 ${formatCount(lost)} 个已确认的变更，而不是 ${formatCount(other)} 个`,
     violation: (check, many, other) => {
       if (many === 0) return `${check} 不再被违反`;
