@@ -10,6 +10,7 @@ const isAbort = (error: string) => (event: TraceEvent) =>
 /** An event without which a run would no longer be of its kind. */
 const TYPICAL: Record<RunKindName, (event: TraceEvent) => boolean> = {
   'the first screen': ({ kind }) => kind === 'process.crashed',
+  'the first screen on production timers': (event) => event.kind === 'sink.wrote',
   'a bank with conflicts': isAbort('WriteConflict'),
   'a bank with deadlocks': isAbort('Deadlock'),
   'transactions sent statement by statement': ({ kind }) => kind === 'txn.statement',

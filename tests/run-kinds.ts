@@ -5,6 +5,7 @@ import { US_PER_S } from '../src/model/time.ts';
 import type { ScenarioDoc } from '../src/scenario/document/document.ts';
 import { parseScenario } from '../src/scenario/document/parse.ts';
 import { DOCUMENT_VERSION } from '../src/scenario/document/upgrades.ts';
+import { withTimers } from '../src/scenario/document/with-timers.ts';
 
 /**
  * The kinds of run that users bring. A tool that shows or measures a run is tested against all of them, and not only against the runs that
@@ -32,14 +33,15 @@ const kind = <Name extends string>(name: Name, scenario: ScenarioDoc, fromS: num
 
 export const RUN_KINDS = [
   kind('the first screen', storyOf('a-store-dies'), 1, 9),
+  kind('the first screen on production timers', withTimers(storyOf('a-store-dies'), 'real'), 9, 20),
   kind('a bank with conflicts', storyOf('txn-bank'), 0.5, 3.5),
-  // Each transfer locks the payer first, so among three accounts many run into each other.
+  // Each transfer locks the payer first, so two that go opposite ways can deadlock.
   kind(
     'a bank with deadlocks',
     changedScenario(
       storyOf('txn-bank'),
       [],
-      ['workload.mode=pessimistic', 'workload.accounts=3', 'workload.threads=4', 'workload.balance=10000'],
+      ['workload.mode=pessimistic', 'workload.accounts=2', 'workload.threads=4', 'workload.balance=10000'],
     ),
     0.5,
     3.5,
