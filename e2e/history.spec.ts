@@ -197,3 +197,21 @@ freshTest('a paste into the plan’s field is a plan, and no text of the cluster
   await page.keyboard.press('Control+v');
   await expect(field).toHaveValue('remove 1');
 });
+
+freshTest(
+  'what is typed before the palette has loaded goes into it, and presses no key of the page',
+  async ({ page }) => {
+    let arrive = () => {};
+    const arrived = new Promise<void>((resolve) => (arrive = resolve));
+    await page.route(/palette-[\w-]+\.js/, (route) => arrived.then(() => route.continue()));
+    await openAt(page, 'a-store-dies', '2s');
+    await clickAt(page, '2s', 'kill');
+    await page.keyboard.press('Control+k');
+    await page.keyboard.type('restart capture');
+    arrive();
+    await expect(page.locator('[cmdk-input]')).toHaveValue('restart capture');
+    await page.keyboard.type(' b');
+    await page.keyboard.press('Enter');
+    expect(await actions(page)).toEqual(['kill', 'restart']);
+  },
+);

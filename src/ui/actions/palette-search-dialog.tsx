@@ -1,8 +1,9 @@
 import { Command } from 'cmdk';
-import { useMemo, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { Action } from '../../model/command.ts';
 import { localizedStorySearch } from '../base/story-search.ts';
+import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { type CommandPaletteRow, mergeRepeatedRows, searchTextOfPaletteRow } from './palette-rows.ts';
 import { parseTypedAction } from './form/field-texts.ts';
@@ -25,7 +26,12 @@ interface Props {
  * corrected.
  */
 export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: Props) {
+  const { store } = usePage();
   const [text, setText] = useState('');
+  useEffect(() => {
+    setText(store.getState().typedAhead);
+    return () => store.setState({ typedAhead: '' });
+  }, [store]);
   // Freeze the choices at opening: a list that keeps changing cannot be read.
   const [entries] = useState(() => mergeRepeatedRows(choices));
   const actions = useVerdicts(entries);

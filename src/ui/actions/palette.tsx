@@ -144,6 +144,12 @@ function runRows(page: Page, plain: MakeRow, close: () => void): CommandPaletteR
     ...questionsOf(page).map(([words, run]) => plain('go', words, '', run)),
     ...others.map(rowOf),
     ...(frame === null ? [] : paletteRowsForActionKinds(take, ask)),
+    plain('page', store.getState().tool === null ? say.dock.open : say.dock.close, 'P', () =>
+      toggleDock(controller),
+    ),
+    plain('page', say.author.title, 'E', () => showTool(controller, 'script')),
+    plain('page', say.compare.open, 'V', () => showTool(controller, 'variant')),
+    plain('page', say.dock.resetHeight, '', () => resizeDock(store, null)),
     ...TOOL_PANEL_IDS.map((id) =>
       plain('go', say.palette.show(say.dock.tools[id]), TOOL_SHORTCUT_KEYS[id] ?? '', () =>
         showTool(controller, id),
@@ -168,11 +174,8 @@ function runRows(page: Page, plain: MakeRow, close: () => void): CommandPaletteR
 
 /** Returns the palette's rows that open a dialog or change the page's settings. */
 function pageRows(page: Page, plain: MakeRow): CommandPaletteRow[] {
-  const { store, controller } = page;
+  const { store } = page;
   return [
-    plain('page', store.getState().tool === null ? say.dock.open : say.dock.close, 'P', () =>
-      toggleDock(controller),
-    ),
     plain('page', say.header.copyLink, 'Y', () => void page.copyLink()),
     plain('page', say.share.open, '', () => store.setState({ dialog: 'share' })),
     {
@@ -182,8 +185,6 @@ function pageRows(page: Page, plain: MakeRow): CommandPaletteRow[] {
     plain('page', say.stories.title, 'G', () => store.setState({ dialog: 'stories' })),
     plain('page', say.header.newScenario, say.builder.makeYourOwn, () => openBuilder(store, 'new')),
     plain('page', say.header.editScenario, say.builder.makeYourOwn, () => openBuilder(store, 'open-run')),
-    plain('page', say.author.title, 'E', () => showTool(controller, 'script')),
-    plain('page', say.compare.open, 'V', () => showTool(controller, 'variant')),
     plain('page', say.header.inspect, 'pd-ctl', () => store.setState({ dialog: 'inspect' })),
     plain('page', say.header.huntHere, say.header.hunt, () => huntFailuresInOpenScenario(store)),
     plain('page', say.hunt.huntDrawn, say.header.hunt, () => openFailureHunt(store, RANDOM_SCENARIO_HUNT)),
@@ -191,7 +192,6 @@ function pageRows(page: Page, plain: MakeRow): CommandPaletteRow[] {
     plain('page', say.glossary.title, 'H', () => store.setState({ dialog: 'glossary' })),
     plain('page', say.help.title, '?', () => store.setState({ dialog: 'help' })),
     ...THEME_CHOICES.map((theme) => plain('page', say.header.theme[theme], '', () => page.setTheme(theme))),
-    plain('page', say.dock.resetHeight, '', () => resizeDock(store, null)),
     ...LANGUAGES.map(({ id, name }) =>
       plain('page', `${say.header.language}: ${name}`, '', () => void page.setLanguage(id)),
     ),

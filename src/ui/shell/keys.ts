@@ -7,6 +7,7 @@ import type { Page } from '../state/page.ts';
 import { selectMessage } from '../state/messages.ts';
 import { selectRange } from '../state/range.ts';
 import { isDocumentShown } from '../state/shown.ts';
+import type { UiStore } from '../state/store.ts';
 import { showTool, showView, toggleDock } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { toggleFullScreen } from '../base/full-screen.ts';
@@ -37,7 +38,8 @@ export function installKeyboardShortcuts(page: Page): () => void {
     event.preventDefault();
     void controller[step]();
   };
-  return tinykeys(window, {
+  const stopTypeAhead = keepKeysForPalette(store);
+  const stopShortcuts = tinykeys(window, {
     Space: free(() => controller.toggle()),
     Period: free(() => void controller.step('event')),
     KeyM: free(() => void controller.step('message')),
@@ -82,7 +84,7 @@ export function installKeyboardShortcuts(page: Page): () => void {
     '?': always(() => store.setState({ dialog: 'help' })),
     '$mod+KeyK': (event) => {
       event.preventDefault();
-      store.setState((state) => ({ paletteOpen: !state.paletteOpen }));
+      store.setState((state) => ({ paletteOpen: !state.paletteOpen, typedAhead: '' }));
     },
     Escape: (event) => {
       if (busy(event) || screenHidesRun(store.getState().screen)) return;
@@ -93,6 +95,28 @@ export function installKeyboardShortcuts(page: Page): () => void {
       else showTool(controller, null);
     },
   });
+  return () => {
+    stopTypeAhead();
+    stopShortcuts();
+  };
+}
+
+/**
+ * Collects what is typed between Ctrl K and the moment at which the palette has the focus. Otherwise those letters would act as shortcuts, and
+ * a space would press the focused button. Returns a function that stops it.
+ */
+function keepKeysForPalette(store: UiStore): () => void {
+  const keep = (event: KeyboardEvent) => {
+    const { paletteOpen, typedAhead } = store.getState();
+    const hasArrived = event.target instanceof Element && event.target.closest('[cmdk-dialog]') !== null;
+    if (!paletteOpen || hasArrived || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    event.stopPropagation();
+    if (event.key === 'Escape') store.setState({ paletteOpen: false, typedAhead: '' });
+    else if (event.key.length === 1) store.setState({ typedAhead: typedAhead + event.key });
+  };
+  window.addEventListener('keydown', keep, { capture: true });
+  return () => window.removeEventListener('keydown', keep, { capture: true });
 }
 
 /** Toggles between the current story and the same story with the safety rule that it demonstrates switched off. */

@@ -90,6 +90,8 @@ export interface UiState extends RunState {
   /** True while the popover that asks for a run-until condition is open. */
   readonly untilOpen: boolean;
   readonly paletteOpen: boolean;
+  /** The text that was typed for the palette before it had the focus. */
+  readonly typedAhead: string;
   readonly language: Language;
   /** The only view that the page shows when it is embedded in another site; null for the full page. */
   readonly embed: EmbedView | null;
@@ -144,6 +146,7 @@ export const INITIAL_UI_STATE: UiState = {
   comparedUntil: null,
   untilOpen: false,
   paletteOpen: false,
+  typedAhead: '',
   language: 'en',
   embed: null,
   dropping: false,
