@@ -108,14 +108,10 @@ export async function runActionButtonVerb(controller: Controller, id: ActionButt
   if (wayBack !== undefined) await controller.seek(wayBack.to);
   // The run cannot reach its first recovery point while the disaster that came too early lies ahead.
   if (wayBack !== undefined && !store.signal.aborted && strideOf(verbIn(store.getState(), id)) !== undefined)
-    await controller.rewrite('edit', ({ commands }) =>
-      ok(
-        commands.slice(
-          0,
-          commands.findIndex((each) => each.do === 'disaster'),
-        ),
-      ),
-    );
+    await controller.edit(({ document }) => {
+      const disaster = document.commands.findIndex((each) => each.do === 'disaster');
+      return ok({ document: { ...document, commands: document.commands.slice(0, disaster) }, names: [] });
+    });
   const from = store.getState().cursor;
   while (!store.signal.aborted) {
     const strideUs = strideOf(verbIn(store.getState(), id));
