@@ -13,6 +13,8 @@ import { rankPaletteRows } from './palette-rank.ts';
 /** The value of the palette row that runs the typed text. When shown it is the only row, so Enter runs what is highlighted. */
 const TYPED = 'typed';
 
+const takeFocus = (input: HTMLInputElement | null) => input?.focus();
+
 interface Props {
   readonly choices: readonly CommandPaletteRow[];
   readonly placeholder: string;
@@ -71,6 +73,8 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
       loop
     >
       <Command.Input
+        // The dialog would select the text when it gives the focus, and the next letter would replace what was typed ahead.
+        ref={takeFocus}
         value={text}
         onValueChange={setText}
         placeholder={placeholder}
