@@ -121,10 +121,9 @@ export async function runActionButtonVerb(controller: Controller, id: ActionButt
   if (store.signal.aborted) return;
   const { cursor } = store.getState();
   await takeHere(controller, id);
-  controller.toast(
-    'info',
-    say.story.verbs.wentBack[cursor > from ? 'early' : (wayBack?.why ?? 'early')](cursor),
-  );
+  // A button that only goes forward has said so in its label.
+  if (wayBack !== undefined)
+    controller.toast('info', say.story.verbs.wentBack[cursor > from ? 'early' : wayBack.why](cursor));
 }
 
 function strideOf(verb: ActionButtonVerb | undefined): number | undefined {

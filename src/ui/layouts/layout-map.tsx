@@ -3,6 +3,7 @@ import { meetsConstraints } from '../../model/placement/labels.ts';
 import { citiesOf, storesWithCities } from '../../scenario/document/cities.ts';
 import { roundTripUs } from '../../scenario/document/distances.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { deadStoresOf } from '../../scenario/document/imported-state.ts';
 import { initialPlacementRules, withZoneLabel } from '../../scenario/document/placement.ts';
 import { zoneNameIn } from '../base/zone-name.ts';
 import { formatRoundTrip } from '../strings/format.ts';
@@ -13,6 +14,7 @@ import { cityName } from './text.ts';
 const MARKS_MAX = 4;
 
 export type StoreIconKind = 'leads' | 'follows' | 'second';
+type Mark = StoreIconKind | 'dead';
 
 /** Draws a layout's cities as boxes around their zones, with icons for the stores. Zones in `lost` are hatched. */
 export function ClusterLayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; lost?: readonly string[] }) {
@@ -47,7 +49,12 @@ export function ClusterLayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; l
                       data-lost={lost.includes(zone) || undefined}
                     >
                       {own.slice(0, MARKS_MAX).map(({ mark, n }) => (
-                        <i key={n} className="layouts-store" data-mark={mark} />
+                        <i
+                          key={n}
+                          className="layouts-store"
+                          data-mark={mark}
+                          title={mark === 'dead' ? say.map.down : undefined}
+                        />
                       ))}
                       {own.length > MARKS_MAX && <small>{own.length}</small>}
                     </span>
@@ -66,10 +73,13 @@ export function ClusterLayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; l
  * Returns an icon for each store. A store that is not for learners counts as leading if a placement rule puts leaders on it or, without a
  * leader rule, if it may hold a voter.
  */
-function marksOf({ cluster }: ScenarioDoc): { az: string; mark: StoreIconKind; n: number }[] {
+function marksOf(layout: ScenarioDoc): { az: string; mark: Mark; n: number }[] {
+  const { cluster } = layout;
+  const dead = deadStoresOf(layout);
   const rules = initialPlacementRules(cluster)?.[0]?.rules;
   const role = rules?.some((rule) => rule.role === 'leader') === true ? 'leader' : 'voter';
-  const first = storesWithCities(cluster).map((store) => {
+  const first = storesWithCities(cluster).map((store, i) => {
+    if (dead.includes(i + 1)) return { az: store.az, mark: 'dead' } as const;
     const mayLead =
       rules?.some((rule) => rule.role === role && meetsConstraints(withZoneLabel(store), rule.constraints)) ??
       true;

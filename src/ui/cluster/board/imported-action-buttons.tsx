@@ -59,12 +59,8 @@ export function ImportedClusterActionButtons() {
           <b>{say.offers.labels[action.do]}</b> <small className="truncate">{target}</small>
         </button>
       ))}
-      <button
-        type="button"
-        className="story-verb max-sm:hidden!"
-        onClick={() => compareLayoutsWithOpenRun(page.store)}
-      >
-        <b>{say.layouts.tryEveryFailure}</b>
+      <button type="button" className="story-verb" onClick={() => compareLayoutsWithOpenRun(page.store)}>
+        <b className="max-sm:whitespace-normal!">{say.layouts.tryEveryFailure}</b>
       </button>
       <MoreActionsMenu target={selection ?? refTo.store(id)} />
     </fieldset>
