@@ -208,7 +208,11 @@ describe('the undo design', () => {
       [true, 'no redo log'],
       [true, 'no syncpoint yet'],
     ]);
+    const early = tab.state.commands;
     await press(tab, 'disaster');
+    await tab.controller.undo();
+    expect(tab.state.commands).toEqual(early);
+    await tab.controller.redo();
     await wait(tab, 300);
     await press(tab, 'roll-back');
     await wait(tab, 2_000);

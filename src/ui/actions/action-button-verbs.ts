@@ -106,21 +106,23 @@ export async function runActionButtonVerb(controller: Controller, id: ActionButt
   const { store } = controller.run;
   controller.pause();
   if (wayBack !== undefined) await controller.seek(wayBack.to);
+  const stride = () => (store.signal.aborted ? undefined : strideOf(verbIn(store.getState(), id)));
+  const gesture = {};
   // The run cannot reach its first recovery point while the disaster that came too early lies ahead.
-  if (wayBack !== undefined && !store.signal.aborted && strideOf(verbIn(store.getState(), id)) !== undefined)
+  if (wayBack !== undefined && stride() !== undefined)
     await controller.edit(({ document }) => {
-      const disaster = document.commands.findIndex((each) => each.do === 'disaster');
-      return ok({ document: { ...document, commands: document.commands.slice(0, disaster) }, names: [] });
+      const commands = document.commands.filter(({ at }) => at <= wayBack.to);
+      return ok({ document: { ...document, commands }, names: ['commands'], gesture });
     });
   const from = store.getState().cursor;
-  while (!store.signal.aborted) {
-    const strideUs = strideOf(verbIn(store.getState(), id));
-    if (strideUs === undefined) break;
-    await controller.seekBy(strideUs);
+  for (let us = stride(); us !== undefined; us = stride()) {
+    const before = store.getState().cursor;
+    await controller.seekBy(us);
+    if (store.getState().cursor <= before) break;
   }
   if (store.signal.aborted) return;
   const { cursor } = store.getState();
-  await takeHere(controller, id);
+  await takeHere(controller, id, gesture);
   // A button that only goes forward has said so in its label.
   if (wayBack !== undefined)
     controller.toast('info', say.story.verbs.wentBack[cursor > from ? 'early' : wayBack.why](cursor));
@@ -134,7 +136,7 @@ function strideOf(verb: ActionButtonVerb | undefined): number | undefined {
  * Runs a button's action at the time shown. A quick second click skips the slow motion of the first, and acts as soon as the first action
  * is done.
  */
-async function takeHere(controller: Controller, id: ActionButtonVerbId): Promise<void> {
+async function takeHere(controller: Controller, id: ActionButtonVerbId, gesture?: object): Promise<void> {
   const { store } = controller.run;
   const { frame, selection, lastRegion } = store.getState();
   if (frame === null) return;
@@ -164,6 +166,6 @@ async function takeHere(controller: Controller, id: ActionButtonVerbId): Promise
   store.setState({ clicked: action });
   if (id === 'transfer' && action.do === 'txnBegin')
     controller.select(refTo.txn({ name: action.txn, startTs: 0 }));
-  await applyClickedActions(controller, action, verb.also, storyNeedsTestWrite(store.getState()));
+  await applyClickedActions(controller, action, verb.also, storyNeedsTestWrite(store.getState()), gesture);
   if (store.getState().clicked === action) store.setState({ clicked: null });
 }

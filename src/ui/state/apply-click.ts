@@ -32,8 +32,8 @@ export async function applyClickedActions(
   action: Action,
   also: readonly Action[] = [],
   sendsTestWrite = false,
+  gesture: object = {},
 ): Promise<void> {
-  const gesture = {};
   await Promise.all([
     applyClickedAction(controller, action, sendsTestWrite, gesture),
     ...also.map((each) => applyActionKeepingScript(controller, each, false, gesture)),
