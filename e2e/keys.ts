@@ -49,12 +49,6 @@ export async function focusByArrows(page: Page, name: RegExp): Promise<void> {
 
 /** Opens the menu of what has the focus and goes down to the words. */
 export async function chooseByKeys(page: Page, words: string): Promise<void> {
-  const focused = page.locator(':focus');
-  // On the stage the first Enter selects, and the second opens the menu.
-  if ((await focused.getAttribute('aria-pressed')) === 'false') {
-    await page.keyboard.press('Enter');
-    await expect(focused).toHaveAttribute('aria-pressed', 'true');
-  }
   await page.keyboard.press('Enter');
   await expect(page.getByRole('menu')).toBeVisible();
   const item = page.getByRole('menuitem', { name: words, exact: true });
