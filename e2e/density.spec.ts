@@ -44,8 +44,7 @@ test('the more Regions a cluster has, the less is said of each, and each can sti
   await chosen.focus();
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('menu')).toBeVisible();
-  await page.keyboard.press('Escape');
+  await page.getByRole('menu').press('Escape');
   await expect(chosen).toBeFocused();
   await expect(chosen).not.toHaveAttribute('data-ref', first ?? '');
   await expect(title).toHaveText(/^Region \d+$/);

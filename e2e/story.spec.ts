@@ -139,8 +139,7 @@ test('the keyboard reaches the stage in one stop, and moves within it by arrows'
   await page.keyboard.press('ArrowRight');
   await expect(button(page, /^Region 5, store 1/)).toBeFocused();
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('menu')).toBeVisible();
-  await page.keyboard.press('Escape');
+  await page.getByRole('menu').press('Escape');
   await button(page, /^Split Region 5/).press('Enter');
   await expect(caption(page)).toContainText('split Region 5');
 });
