@@ -15,7 +15,7 @@ const QUICK = [
   'src/engine/history/{kept-records,packed-states,thinning}.test.ts',
   'src/engine/{export/safe-path,frames/frame,frames/inspect-rows,recovery/losses,run/progress,servers/build,servers/layout}.test.ts',
   'src/engine/sweep/nemesis/{ending,fairness}.test.ts',
-  'src/cli/{brought,exhibit,help,import-pd,inspect,pictures,report,secrets,typed}.test.ts',
+  'src/cli/{brought,exhibit,help,inspect,inspect-document,pictures,report,secrets,typed}.test.ts',
   'tests/{package,page}/*.test.ts',
   'scripts/{limits-and-marks,planted,references,site,tools}.test.mjs',
   'scripts/test/*.test.mjs',

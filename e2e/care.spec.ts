@@ -133,12 +133,12 @@ test.describe('by keyboard alone', () => {
     await focusByArrows(page, /^Capture A, down/);
     await chooseByKeys(page, 'Restart capture A');
     await forward('it is up', health('capture-a', 'up'));
-    await typeIntoPalette(page, 'Pause store-3');
+    await typeIntoPalette(page, 'Freeze store 3');
     await forward('it is paused', health('store-3', 'paused'));
     await typeIntoPalette(page, 'Resume store-3');
     await forward('it goes on', health('store-3', 'up'));
 
-    await typeIntoPalette(page, 'Cut zone 1 off from the others');
+    await typeIntoPalette(page, 'Cut off zone 1');
     await forward('a fault', (frame) => frame.faults.length === 1);
     await page.keyboard.press('c');
     await tabTo(page, page.getByRole('button', { name: 'Heal' }));

@@ -41,7 +41,7 @@ test('the driver clicks the verbs under a visible pointer, and stops at exact mo
     { at: expect.any(Number), action: 'kill process=store-3' },
   ]);
   // These were the words of Freeze up to release 0.5.
-  await demo.choose('process:capture-b', /^Pause capture-b$/, { wait: false });
+  await demo.choose('process:capture-b', /^Freeze capture B$/, { wait: false });
   expect((await demo.raftide.commands()).at(-1)?.action).toBe('pause process=capture-b');
   expect(await page.evaluate(() => localStorage.getItem('raftide.theme'))).toBeNull();
 });

@@ -15,7 +15,10 @@ const files = [
   ),
 ];
 const pages = Object.fromEntries(
-  ['README.md', 'CONTRIBUTING.md', ...listFiles('docs', /\.md$/)].map((file) => [file, readSource(file)]),
+  ['README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', ...listFiles('docs', /\.md$/)].map((file) => [
+    file,
+    readSource(file),
+  ]),
 );
 const protocols = listFiles('docs/protocols', /\.md$/).map(readSource).join('');
 const project = projectOf(files, pages);

@@ -32,6 +32,8 @@ export function addToSite(built, site) {
   const isNew = !listed.includes(release);
   if (isNew) {
     const folder = path.join(site, 'r', release);
+    if (existsSync(folder))
+      throw new Error(`${folder} is there, but not in ${LIST}; expected no such folder`);
     cpSync(built, folder, { recursive: true });
     writeFileSync(path.join(folder, 'index.html'), html.replace('</head>', `${siteTag('../../')}</head>`));
   }
@@ -46,8 +48,11 @@ export function addToSite(built, site) {
 function releasesOf(site) {
   const file = path.join(site, LIST);
   if (!existsSync(file)) {
-    if (!existsSync(path.join(site, 'index.html'))) return [];
-    throw new Error(`${site} has an index.html and no ${LIST}; expected a new folder or a site of Raftide`);
+    const taken = ['index.html', 'sw.js', 'r', ...ROOT_FILES].find((name) =>
+      existsSync(path.join(site, name)),
+    );
+    if (taken === undefined) return [];
+    throw new Error(`${site} has ${taken} and no ${LIST}; expected a new folder or a site of Raftide`);
   }
   try {
     /** @type {{ releases: string[] }} */

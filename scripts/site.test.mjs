@@ -51,3 +51,14 @@ test('a damaged list and somebody else’s site are refused, and stay as they ar
   expect(() => add('0.3.0')).toThrow(/expected a new folder/);
   expect(rootPage()).toContain('r/0.2.0/');
 });
+
+test.each(['sw.js', 'schema.json', 'favicon.svg', 'manifest.webmanifest'])(
+  'somebody else’s %s is not replaced',
+  (name) => {
+    const { site, add } = newSite();
+    mkdirSync(site);
+    writeFileSync(path.join(site, name), 'theirs');
+    expect(() => add('0.2.0')).toThrow(/expected a new folder/);
+    expect(readFileSync(path.join(site, name), 'utf8')).toBe('theirs');
+  },
+);

@@ -459,8 +459,6 @@ describe('bench', () => {
     ]);
     for (const figure of figures.slice(1))
       expect(figure.perCalibration).toBeCloseTo(figure.value / (figures[0]?.value ?? NaN), 9);
-    for (const figure of figures.slice(-RAFT_BENCHES.length))
-      expect(figure).toMatchObject({ etcd: null, raftRs: null });
   });
 });
 
@@ -494,14 +492,8 @@ describe('bad input gets one line on stderr, exit code 2, and nothing else', () 
     [['exhibit', 'R-SORTT'], 'no rule "R-SORTT" with a story (did you mean R-SORT'],
     [['exhibit', '--seeds', '9..0'], '--seeds: 9..0 goes backwards'],
     [['sweep', 'first-lite', '--seeds', '0..9'], 'no story, file or link "first-lite"'],
-    [['import'], 'import: something is missing; usage: import pd --stores FILE --regions FILE'],
-    [['import', 'etcd'], 'import: expected pd, got "etcd"'],
-    [['import', 'pd'], 'import pd: --stores is missing; expected a file with the JSON of pd-ctl store'],
-    [['import', 'pd', '--stores', 'no.json', '--regions', 'no.json'], 'no.json: there is no such file'],
-    [
-      ['import', 'pd', '--stores', 'broken.json', '--regions', 'broken.json'],
-      'broken.json: cut or damaged in line 1',
-    ],
+    [['inspect', 'no.json'], 'no.json: there is no such file'],
+    [['inspect', 'broken.json', '--document'], 'broken.json: cut or damaged in line 1'],
     [['run'], 'run: something is missing; usage: run <scenario>'],
     [['run', 'first-light', 'extra'], 'run: too much: "extra"; usage: run <scenario>'],
     [['run', 'first-lite'], 'no story, file or link "first-lite" (did you mean first-light?)'],

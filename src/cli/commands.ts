@@ -6,7 +6,6 @@ import type { CliCommand } from './command.ts';
 import { COMPARE_COMMAND } from './compare.ts';
 import { EXHIBIT_COMMAND } from './exhibit.ts';
 import { HUNT_COMMAND } from './hunt/hunt.ts';
-import { IMPORT_COMMAND } from './import.ts';
 import { INSPECT_COMMAND } from './inspect.ts';
 import {
   LIST_ACTIONS_COMMAND,
@@ -49,7 +48,6 @@ export const COMMANDS: readonly CliCommand[] = [
   EXHIBIT_COMMAND,
   LAYOUTS_COMMAND,
   INSPECT_COMMAND,
-  IMPORT_COMMAND,
   RAFT_FUZZ_COMMAND,
   BENCH_COMMAND,
 ];

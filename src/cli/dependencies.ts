@@ -32,12 +32,6 @@ export interface BenchFigure {
   readonly name: string;
   readonly value: number;
   readonly unit: string;
-  /**
-   * Always null in the Raft benchmarks, and absent in others. `--json` once had results of other libraries here, and scripts may still read
-   * the fields.
-   */
-  readonly etcd?: null;
-  readonly raftRs?: null;
 }
 
 /** The dependencies that are injected into CLI commands, such as the engine and worker threads. `main.ts` supplies the real ones. */

@@ -93,7 +93,7 @@ test.each([
   ['inspect -', 'standard input'],
   ['inspect fits fits', 'fits with 1 other file'],
   ['inspect chinese', 'chinese'],
-  ['import pd --stores fits --regions large', 'large with 1 other file'],
+  ['inspect fits large --document', 'large with 1 other file'],
   ['sweep merge large', 'large'],
 ])('%s refuses in one line what the heap cannot hold', async (line, named) => {
   expect(await cli(line.split(' '), SMALL_HEAP)).toMatchObject({

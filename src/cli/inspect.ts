@@ -18,7 +18,7 @@ import { readLargeFiles, heapTooSmallMessage, type LargeFile } from './large-fil
 import type { CliDependencies } from './dependencies.ts';
 import { formatTable, wrapText } from './table.ts';
 
-export const ZONE_LABEL_FLAG: Flag = {
+const ZONE_LABEL_FLAG: Flag = {
   value: 'LABEL',
   about: 'Take zones from this store label (default: inferred from the labels and settings).',
 };
@@ -72,7 +72,7 @@ export type InspectAnswer = Result<{ readonly out: string; readonly notes: reado
 const HEAP_PER_BYTE_MAX = 100;
 
 /** Reads the named files as one cluster's output, and prints its report or document; `-` is standard input. */
-export async function inspectAndPrint(
+async function inspectAndPrint(
   names: readonly string[],
   wanted: Omit<InspectTask, 'kind' | 'files'>,
   io: Io,

@@ -17,10 +17,20 @@ export interface Io {
   readBytes(path: string, maxBytes: number): Promise<{ readonly bytes: Uint8Array } | ReadProblem>;
   /** Writes a file, and creates missing folders. Returns a short reason if that fails, and otherwise null. */
   writeFile(path: string, text: string): Promise<string | null>;
-  /** Tests whether a file can be written, without changing its contents. Returns the reason if not, and otherwise null. */
-  probeFile(path: string): Promise<string | null>;
-  /** Creates a folder unless it exists, and tests whether it can be written to. */
-  makeFolder(path: string): Promise<{ readonly isEmpty: boolean } | { readonly problem: string }>;
+  /**
+   * Tests whether a file can be written, without changing its contents. Returns its last `bytes` bytes: nothing if it is new or empty, or
+   * a device or pipe.
+   */
+  probeFile(path: string, bytes: number): Promise<{ readonly end: string } | { readonly problem: string }>;
+  /** Creates a folder unless it exists, and tests whether it can be written to. Returns the reason if not, and otherwise null. */
+  makeFolder(path: string): Promise<string | null>;
+  /** Returns the first file or link below a folder whose relative path passes `test`, or null. Links are not followed. */
+  findFile(
+    folder: string,
+    test: (path: string) => boolean,
+  ): Promise<{ readonly path: string | null } | { readonly problem: string }>;
+  /** Deletes everything in a folder. Returns a short reason if that fails, and otherwise null. */
+  emptyFolder(path: string): Promise<string | null>;
   /** Starts an HTTP server on localhost that answers every request for `/metrics` with `text()`. Port 0 picks a free port. */
   serve(port: number, text: () => string): Promise<RunningServer | { readonly problem: string }>;
   /** Returns the wall clock in ms, for measuring durations. */

@@ -8,6 +8,17 @@ import type { HeadlessEngine } from './dependencies.ts';
 
 const PORT_MAX = 65_535;
 const SECOND_MS = 1_000;
+const EOF = '# EOF\n';
+/** The end of every file of `--metrics`, by which a later run knows it. OpenMetrics has no comments, so it is a family without samples. */
+const OWN_END = `# TYPE raftide_run info\n# HELP raftide_run These metrics are of a simulated run.\n${EOF}`;
+
+async function whyNotReplaceable(file: string, io: Io): Promise<string | null> {
+  const found = await io.probeFile(file, OWN_END.length);
+  if ('problem' in found) return found.problem;
+  return ['', OWN_END].includes(found.end)
+    ? null
+    : "no run wrote this file; expected a new one, or an earlier run's metrics";
+}
 
 /**
  * Exports a run's metrics. `--metrics FILE` saves what Prometheus would scrape in each simulated second. `--serve-metrics PORT` lets a real
@@ -30,7 +41,7 @@ export class MetricsExporter {
     const word = args.value('--serve-metrics');
     if (file === null && word === null) return ok(null);
     if (file?.trim() === '') return fail('--metrics: expected the name of a file, got nothing');
-    const problem = file === null ? null : await io.probeFile(file);
+    const problem = file === null ? null : await whyNotReplaceable(file, io);
     if (problem !== null) return fail(`--metrics: ${file}: ${problem}`);
     const out = new MetricsExporter(file, io);
     if (word === null) return ok(out);
@@ -58,7 +69,8 @@ export class MetricsExporter {
   /** Writes the file of `--metrics`, if one was asked for. Returns an error message, or null. */
   async write(): Promise<string | null> {
     if (this.file === null) return null;
-    const problem = await this.io.writeFile(this.file, openMetrics(this.scrapes, true));
+    const text = openMetrics(this.scrapes, true).slice(0, -EOF.length) + OWN_END;
+    const problem = await this.io.writeFile(this.file, text);
     return problem === null ? null : `--metrics: ${this.file}: ${problem}`;
   }
 

@@ -1,6 +1,17 @@
 import { createReadStream } from 'node:fs';
-import { access, appendFile, constants, mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises';
-import { basename, dirname } from 'node:path';
+import {
+  access,
+  appendFile,
+  constants,
+  mkdir,
+  readdir,
+  readFile,
+  rm,
+  stat,
+  writeFile,
+} from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import { text as readText } from 'node:stream/consumers';
 import { performance } from 'node:perf_hooks';
 import process from 'node:process';
 import type { Writable } from 'node:stream';
@@ -69,8 +80,21 @@ export function nodeIo(stdout: Writable = process.stdout, stderr: Writable = pro
     },
     readBytes,
     writeFile: (path, text) => inItsFolder(path, () => writeFile(path, text)),
-    probeFile: (path) => inItsFolder(path, () => appendFile(path, '')),
-    makeFolder,
+    probeFile,
+    makeFolder: (path) =>
+      problemOf(async () => {
+        await mkdir(path, { recursive: true });
+        await access(path, constants.W_OK);
+      }),
+    findFile: (folder, test) =>
+      findFile(folder, '', test).then(
+        (path) => ({ path }),
+        (error: unknown) => ({ problem: readProblem(error) }),
+      ),
+    emptyFolder: (path) =>
+      problemOf(async () => {
+        for (const name of await readdir(path)) await rm(join(path, name), { recursive: true });
+      }),
     serve: serveMetrics,
     now: () => performance.now(),
     cpuMs,
@@ -78,9 +102,8 @@ export function nodeIo(stdout: Writable = process.stdout, stderr: Writable = pro
   };
 }
 
-async function inItsFolder(path: string, write: () => Promise<void>): Promise<string | null> {
+async function problemOf(write: () => Promise<void>): Promise<string | null> {
   try {
-    await mkdir(dirname(path), { recursive: true });
     await write();
     return null;
   } catch (error) {
@@ -88,14 +111,35 @@ async function inItsFolder(path: string, write: () => Promise<void>): Promise<st
   }
 }
 
-async function makeFolder(path: string): ReturnType<Io['makeFolder']> {
-  try {
-    await mkdir(path, { recursive: true });
-    await access(path, constants.W_OK);
-    return { isEmpty: (await readdir(path)).length === 0 };
-  } catch (error) {
-    return { problem: writeProblem(error) };
+function inItsFolder(path: string, write: () => Promise<void>): Promise<string | null> {
+  return problemOf(async () => {
+    await mkdir(dirname(path), { recursive: true });
+    await write();
+  });
+}
+
+async function probeFile(path: string, bytes: number): ReturnType<Io['probeFile']> {
+  let end = '';
+  const problem = await inItsFolder(path, async () => {
+    await appendFile(path, '');
+    const file = await stat(path);
+    if (file.isFile())
+      end = await readText(createReadStream(path, { start: Math.max(0, file.size - bytes) }));
+  });
+  return problem === null ? { end } : { problem };
+}
+
+async function findFile(
+  folder: string,
+  below: string,
+  test: (path: string) => boolean,
+): Promise<string | null> {
+  for (const entry of await readdir(join(folder, below), { withFileTypes: true })) {
+    const path = below + entry.name;
+    const found = entry.isDirectory() ? await findFile(folder, `${path}/`, test) : [path].find(test);
+    if (typeof found === 'string') return found;
   }
+  return null;
 }
 
 async function readStream(stream: AsyncIterable<Buffer>, maxBytes: number): ReturnType<Io['readBytes']> {
@@ -119,8 +163,12 @@ async function readBytes(path: string, maxBytes: number): ReturnType<Io['readByt
       return { problem: `${file.size} bytes, at most ${maxBytes} are read`, isTooLarge: true };
     return { bytes: await readFile(path) };
   } catch (error) {
-    return { problem: READ_PROBLEMS[codeOf(error)] ?? `cannot be read (${codeOf(error)})` };
+    return { problem: readProblem(error) };
   }
+}
+
+function readProblem(error: unknown): string {
+  return READ_PROBLEMS[codeOf(error)] ?? `cannot be read (${codeOf(error)})`;
 }
 
 function writeProblem(error: unknown): string {

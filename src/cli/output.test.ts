@@ -48,7 +48,7 @@ test('buckets, prefixes and topics do not lead out of --sink-out', async () => {
   };
   writeFileSync(file, JSON.stringify(scenario));
   const { code, err } = await run(['run', file, '--sink-out', join(deep, 'out')]);
-  expect([code, err.includes('not empty')]).toEqual([0, false]);
+  expect(code, err).toBe(0);
   expect(readdirSync(deep)).toEqual(['elsewhere', 'out']);
   expect(readFileSync(join(deep, 'elsewhere/metadata'), 'utf8')).toBe('precious');
   expect(readdirSync(join(deep, 'out'), { recursive: true })).toEqual(
@@ -66,12 +66,44 @@ test('nothing is written when the engine names a path outside', async () => {
   expect(readdirSync(folder)).toEqual([]);
 });
 
-test('a folder that is not empty is used with a warning', async () => {
-  writeFileSync(join(folder, 'earlier'), '');
-  const { code, err } = await run([...SHORT, '--sink-out', folder]);
-  expect(code).toBe(0);
-  expect(err).toContain(`warning: ${folder} is not empty`);
+const filesIn = (path: string) => readdirSync(path, { recursive: true }).map(String).sort();
+
+test('a second run replaces the first one’s output whole, also its metrics in that folder', async () => {
+  const [out, fresh] = [join(folder, 'out'), join(folder, 'fresh')];
+  const into = (path: string) => ['--sink-out', path, '--metrics', join(path, 'run.om')];
+  expect((await run(['run', 'storage-sink', '--until', '4s', ...into(out)])).code).toBe(0);
+  const second = ['run', 'sql-sink', '--until', '2s'];
+  for (const path of [out, fresh]) expect((await run([...second, ...into(path)])).code).toBe(0);
+  expect(filesIn(out)).toEqual(filesIn(fresh));
+  expect(readFileSync(join(out, 'run.om'), 'utf8')).toBe(readFileSync(join(fresh, 'run.om'), 'utf8'));
 });
+
+test('a folder with anybody else’s file is refused before the run, and stays as it is', async () => {
+  const argv = ['run', 'sql-sink', '--until', '2s', '--sink-out', folder];
+  expect((await run(argv)).code).toBe(0);
+  writeFileSync(join(folder, 'mysql-1/notes.txt'), 'mine');
+  const before = filesIn(folder);
+  expect(await run(argv)).toEqual({
+    code: 2,
+    out: '',
+    err: expect.stringContaining('has mysql-1/notes.txt'),
+  });
+  expect(filesIn(folder)).toEqual(before);
+});
+
+test.each(['{"v": 2, "id": "mine"}', '# TYPE up gauge\nup 1\n# EOF\n'])(
+  '--metrics does not replace %j',
+  async (text) => {
+    const file = join(folder, 'mine');
+    writeFileSync(file, text);
+    expect(await run([...SHORT, '--metrics', file])).toEqual({
+      code: 2,
+      out: '',
+      err: expect.stringContaining('no run wrote this file'),
+    });
+    expect(readFileSync(file, 'utf8')).toBe(text);
+  },
+);
 
 test('a place that cannot be written is refused before the run', async () => {
   const file = join(folder, 'file');

@@ -1,33 +1,69 @@
-import type { Io } from './io.ts';
+import { relative, sep } from 'node:path';
 import type { HeadlessEngine } from './dependencies.ts';
+import type { Io } from './io.ts';
 
-/** Creates the folder of `--sink-out` before the run begins. Returns an error message, or null. */
-export async function prepareSinkFolder(folder: string | null, io: Io): Promise<string | null> {
+/** The file in which `--sink-out` lists what a run wrote, so that a later run can tell its own output from anybody else's. */
+const LIST = '.raftide-files';
+const LIST_BYTES_MAX = 100_000_000;
+
+/** Creates the folder of `--sink-out` before the run begins, and refuses one that has other files. Returns an error message, or null. */
+export async function prepareSinkFolder(
+  folder: string | null,
+  io: Io,
+  metrics: string | null,
+): Promise<string | null> {
   if (folder === null) return null;
   // An unset shell variable gives an empty name, which would write to the root of the file system.
   if (folder.trim() === '') return '--sink-out: expected the name of a folder, got nothing';
-  const made = await io.makeFolder(folder);
-  if ('problem' in made) return `--sink-out: ${folder}: ${made.problem}`;
-  if (!made.isEmpty)
-    io.err(`warning: ${folder} is not empty: files of the same name are overwritten, and the others stay\n`);
-  return null;
+  const problem = await io.makeFolder(folder);
+  return problem === null
+    ? whyNotReplaceable(folder, io, pathsIn(folder, metrics))
+    : `--sink-out: ${folder}: ${problem}`;
+}
+
+/** Returns the path of a file relative to a folder, or nothing if it lies elsewhere. */
+function pathsIn(folder: string, file: string | null): string[] {
+  const paths = file === null ? [] : [relative(folder, file).replaceAll(sep, '/')];
+  return paths.filter((path) => !path.startsWith('../'));
+}
+
+/** `beside` has the other files that this run writes into the folder. */
+async function whyNotReplaceable(folder: string, io: Io, beside: readonly string[]): Promise<string | null> {
+  const list = await io.readFile(`${folder}/${LIST}`, LIST_BYTES_MAX);
+  const own = new Set([LIST, ...beside, ...('text' in list ? list.text.split('\n') : [])]);
+  const found = await io.findFile(folder, (path) => !own.has(path));
+  if ('problem' in found) return `--sink-out: ${folder}: ${found.problem}`;
+  return found.path === null
+    ? null
+    : `--sink-out: ${folder} has ${found.path}, which no run wrote there; expected a new or empty folder, or an earlier run's`;
 }
 
 /**
- * `--sink-out DIR`: saves what changefeeds wrote to queues, object stores and databases as files in that folder. Returns an error message,
- * or null.
+ * `--sink-out DIR`: saves what changefeeds wrote to queues, object stores and databases as files in that folder, in place of all that an
+ * earlier run saved. `metrics` is the file of `--metrics`, which may lie in the folder too. Returns an error message, or null.
  */
 export async function writeSinkFiles(
   folder: string | null,
   engine: Pick<HeadlessEngine, 'written'>,
-  io: Pick<Io, 'writeFile' | 'err'>,
+  io: Io,
+  metrics: string | null = null,
 ): Promise<string | null> {
   if (folder === null) return null;
   const files = engine.written();
   // The engine's paths are already safe. Check again anyway, so that a mistake there cannot overwrite a file outside the folder.
   const outside = files.find(({ path }) => path.split(/[/\\]/).includes('..'));
   if (outside !== undefined) return `--sink-out: ${outside.path} lies outside ${folder}; nothing was written`;
-  for (const { path, text } of files) {
+  const beside = pathsIn(folder, metrics);
+  // Look again, since a file may have been put there during a long run.
+  const refusal = await whyNotReplaceable(folder, io, beside);
+  if (refusal !== null) return refusal;
+  const uncleared = await io.emptyFolder(folder);
+  if (uncleared !== null) return `--sink-out: ${folder}: ${uncleared}`;
+  const listed = [...files.map(({ path }) => path), ...beside];
+  // The list comes first, so that the files of an interrupted run are known too.
+  for (const { path, text } of listed.length === 0
+    ? []
+    : [{ path: LIST, text: listed.join('\n') }, ...files]) {
     const problem = await io.writeFile(`${folder}/${path}`, text);
     if (problem !== null) return `--sink-out: ${folder}/${path}: ${problem}`;
   }

@@ -212,8 +212,10 @@ export async function cli(
       written[path] = text;
       return Promise.resolve(null);
     },
-    probeFile: () => Promise.resolve(null),
-    makeFolder: () => Promise.resolve({ isEmpty: true }),
+    probeFile: () => Promise.resolve({ end: '' }),
+    makeFolder: () => Promise.resolve(null),
+    findFile: () => Promise.resolve({ path: null }),
+    emptyFolder: () => Promise.resolve(null),
     serve: (port) => Promise.resolve(port === 1 ? { problem: 'is taken' } : { port, close: () => undefined }),
     now: () => (clock += 3_000),
     cpuMs: () => (cpu += 400),
@@ -241,7 +243,7 @@ export async function cli(
           ? Promise.reject(Object.assign(new Error('out of memory'), { code: 'ERR_WORKER_OUT_OF_MEMORY' }))
           : Promise.resolve(doTask<T>(task));
       if (task.kind !== 'raft-bench') throw new Error('only rows of the benchmark are measured so');
-      const figure = { name: `raft: ${task.row}`, value: 1_000, unit: 'entries/s', etcd: null, raftRs: null };
+      const figure = { name: `raft: ${task.row}`, value: 1_000, unit: 'entries/s' };
       return Promise.resolve(figure as TaskResult<T>);
     },
     startThread: () => ({

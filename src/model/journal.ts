@@ -57,11 +57,6 @@ export interface Checkpoint {
   readonly ts: Ts;
   /** The checkpoint's age when it was published. */
   readonly ageUs: number;
-  /**
-   * The usual time between checkpoints: the shorter of the last two intervals, or 0 if the checkpoint is the first or has not advanced.
-   * Only programs that use the package read it.
-   */
-  readonly periodUs: number;
 }
 
 /** The checkpoint's age at `now`. */

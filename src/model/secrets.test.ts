@@ -16,7 +16,9 @@ test.each([
   [`${MYSQL}#password=word`, MYSQL],
   [`${S3}&access_key=A&secret_access_key=S`, S3],
   ['s3://b/p?SecretAccessKey=S&protocol=csv', S3],
-  ...['session_token', 'account-key', 'sas-token', 'encryption-key'].map((name) => [`${S3}&${name}=x`, S3]),
+  ...['pass', 'db_pass', 'key', 'auth', 'session_token', 'account-key', 'sas-token', 'encryption-key'].map(
+    (name) => [`${S3}&${name}=x`, S3],
+  ),
   ...['sasl-oauth-client-secret', 'sasl%2Dpassword', 'sasl-%70assword'].map((name) => [
     `${KAFKA}&${name}=x`,
     KAFKA,

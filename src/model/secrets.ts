@@ -4,9 +4,12 @@
  * Matches the names of secret URI parameters, in lower case and without separators. TiCDC masks by the same words (tiflow:
  * pkg/util/uri.go).
  */
-const SECRET_NAME = /passw|passphrase|pwd|secret|token|access|credential|signature|^sig$|.key$/;
+const SECRET_NAME =
+  /passw|passphrase|pass$|pwd|secret|token|access|credential|signature|^sig$|auth(?:orization)?$|key$/;
 /** Matches parameter names that look secret, but name a file, an address or a key range. */
 const HARMLESS_NAME = /(?:file|path|url)$|^(?:ssl|tls|start|end)key$/;
+/** Matches Kafka's `key` where it names the file of a TLS key. */
+const KEY_FILE = /^key=[\w./~-]+\.(?:pem|key)$/i;
 const SCHEME = /^\s*[a-z][a-z\d+.-]*:\/\//i;
 /** A URI within other text ends at a blank or a double quote. A single quote ends it only at the end of a word. */
 const URI_IN_TEXT = /:\/\/[^\s"]*[^\s"']/g;
@@ -53,6 +56,6 @@ function isSecret(pair: string): boolean {
   if (/:\/\/[^:/?#]*:[^@]{1,512}@/.test(text)) return true;
   return text.split(/[?#&;]/).some((part) => {
     const name = (/^([^=]*)=./s.exec(part)?.[1] ?? '').toLowerCase().replaceAll(/[^a-z\d]/g, '');
-    return SECRET_NAME.test(name) && !HARMLESS_NAME.test(name);
+    return SECRET_NAME.test(name) && !HARMLESS_NAME.test(name) && !KEY_FILE.test(part);
   });
 }

@@ -29,16 +29,24 @@ test('times may be texts, and give the same run as microseconds', async () => {
   let records = 0;
   engine.onRecord = () => void records++;
   expect(engine.advance('1s').at).toBe(1_000_000);
-  expect(records).toBe(engine.traceLength);
+  expect(records).toBeGreaterThan(engine.events / 10);
   engine.seek('500ms');
   expect(engine.runUntil({ on: 'violation' }, '0.7s').at).toBe(700_000);
   const plain = engineOf(STORY);
   plain.advance(700_000);
   expect(engine.fingerprint).toBe(plain.fingerprint);
-  expect(engine.series('0s', '1s', 10)).toEqual(engine.series(0, 1_000_000, 10));
   valueOf(engine.rewrite([{ at: '800ms', do: 'kill', process: 'store-1' }]));
   expect(engine.doc.commands).toEqual([{ at: 800_000, do: 'kill', process: 'store-1' }]);
   expect(valueOf(await encodeLink(STORY, { at: '2s', selection: null }))).toBe('#/first-light?t=2s');
+});
+
+test('an engine has the members that the guide lists, and no others', () => {
+  const [, table = ''] = readFileSync('docs/guides/package.md', 'utf8').split(/^\| member .*$/m);
+  const listed = table
+    .split('\n\n')[0]
+    ?.match(/^\| `[^|]*/gm)
+    ?.flatMap((cell) => cell.match(/(?<=[ ]`)\w+/g) ?? []);
+  expect(Object.getOwnPropertyNames(start()).sort()).toEqual(listed?.sort());
 });
 
 test('every story passes the check unchanged', () => {
@@ -54,7 +62,6 @@ test('a method without a Result says in one line what it expected, and nothing m
   expect(() => engine.advance('1s', NaN)).toThrow('itemsMax: expected a number');
   expect(() => engine.step('events' as never)).toThrow('what: expected');
   expect(() => engine.runUntil({ on: 'leder' } as never, '1s')).toThrow('condition.on: expected');
-  expect(() => engine.series(0, 1, Infinity)).toThrow('points: expected');
   expect(engine.events).toBe(0);
 });
 

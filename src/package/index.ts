@@ -24,7 +24,15 @@ export type {
 } from '../model/page-api.ts';
 export type { Quantiles } from '../model/quantiles.ts';
 export type { RangeFigures, RangeTable, TimeRange } from '../model/range.ts';
-export type * from '../model/report.ts';
+export type {
+  CaveatReport,
+  CheckReport,
+  DamageReport,
+  NotJudgedReport,
+  RecoveryReport,
+  ReplicationReport,
+  Report,
+} from '../model/report.ts';
 export type { ReaderReport } from '../model/reads.ts';
 export type { StreamReport } from '../model/streaming/rows.ts';
 export type { TimersName, TimersReport } from '../model/timers.ts';

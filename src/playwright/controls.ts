@@ -10,8 +10,6 @@ import type { RemoteApi } from './remote.ts';
 export interface ActionControl {
   readonly element: Locator;
   readonly words: string;
-  /** The label that this button or menu item had in earlier releases. */
-  readonly formerly?: string;
   /** The action of this button or menu item; null if something has to be typed first, or nothing can be done. */
   readonly action: Action | null;
   /** Why the control is disabled; '' if it can be clicked. */
@@ -226,7 +224,6 @@ export class Controls {
     const read = await items.evaluateAll((all: HTMLElement[]) =>
       all.map((item) => ({
         words: item.firstChild?.textContent ?? '',
-        formerly: item.dataset['formerly'] ?? item.firstChild?.textContent ?? '',
         action: item.dataset['action'] ?? 'null',
         impossible: item.querySelector('span')?.textContent ?? '',
       })),

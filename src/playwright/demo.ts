@@ -180,10 +180,7 @@ export class Demo {
   async choose(ref: EntityRef, words: string | RegExp, options: ActionOptions = {}): Promise<string> {
     await this.presenter.prepare(options);
     const offers = (await this.controls.menu('choose', ref)).filter(({ action }) => action !== null);
-    // Match the labels that menu items had in earlier releases first, so that an existing demo script keeps choosing the same action.
-    const offer =
-      offers.find((each) => contains(each.formerly ?? each.words, words)) ??
-      offers.find((each) => contains(each.words, words));
+    const offer = offers.find((each) => contains(each.words, words));
     if (offer !== undefined) return this.presenter.take('choose', offer, options);
     await this.controls.closeMenu();
     const all = offers.map((each) => each.words).join('; ') || 'no action';

@@ -7,7 +7,6 @@ import { ACTIONS, type DraftAction } from '../../src/scenario/actions/index.ts';
 import { libraryList } from '../../src/scenario/library/index.ts';
 import {
   type CommandPaletteRow,
-  paletteRowForAction,
   paletteRowsForActionKinds,
   searchTextOfPaletteRow,
 } from '../../src/ui/actions/palette-rows.ts';
@@ -24,7 +23,6 @@ import {
   actionKindStrings,
 } from '../../src/ui/actions/form/fields.ts';
 import { paletteMatchScore } from '../../src/ui/actions/palette-rank.ts';
-import { legacyMenuLabel } from '../../src/ui/offers/legacy-label.ts';
 import { COMMON_ACTION_KINDS } from '../../src/ui/offers/common-offers.ts';
 import { allOfferedActions } from '../../src/ui/offers/offers.ts';
 import { isRedundantAction } from '../../src/ui/offers/redundant.ts';
@@ -83,40 +81,6 @@ test.each([
   ['packet loss', 'lossy-link'],
 ])('"%s" finds %s', (words, id) => {
   expect(found(words)).toContain(id);
-});
-
-test.each([
-  [
-    'en',
-    [
-      'Transfer leader of Region 1 to store 2',
-      'Pause capture-b',
-      'Bring zone 3 up again',
-      'Slow the disk of store 1',
-      'Take zone 3 down (1 process)',
-    ],
-  ],
-  [
-    'zh',
-    [
-      '把 Region 1 的 leader 迁移到 store 2',
-      '暂停 capture-b',
-      '重新启动 可用区 3',
-      '增加链路 可用区 1 – 可用区 2 的延迟',
-    ],
-  ],
-] as const)('the words of release 0.5 still find their offers in %s', async (language, all) => {
-  await loadLanguage(language);
-  const offers = allOfferedActions(frame);
-  for (const words of all) {
-    expect(offers.map(legacyMenuLabel)).toContain(words);
-    expect(
-      found(
-        words,
-        offers.map((offer) => paletteRowForAction(offer, ignore)),
-      ),
-    ).not.toEqual([]);
-  }
 });
 
 test('menus omit only what the engine refuses', () => {

@@ -31,13 +31,7 @@ export function benchRaft(row: string, runs: number, now: () => number): BenchFi
     warmUp(measure);
     return median(Array.from({ length: runs }, measure));
   };
-  const figure = (value: number, unit: string): BenchFigure => ({
-    name: `raft: ${row}`,
-    value,
-    unit,
-    etcd: null,
-    raftRs: null,
-  });
+  const figure = (value: number, unit: string): BenchFigure => ({ name: `raft: ${row}`, value, unit });
   const [first = '', second = ''] = row.split(', ');
   if (first === 'idle peer') {
     const bytes = retainedHeapBytes(() => idleGroups(GROUPS));

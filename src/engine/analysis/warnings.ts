@@ -79,18 +79,11 @@ function slowStoreWarning({ world }: Run): string[] {
   ];
 }
 
-/** Caveats that appear in `warnings` without the prefix of the other caveats, because programs search for these exact sentences. */
-const UNPREFIXED: ReadonlySet<string> = new Set(['unjudged.rest', 'unjudged.unsafe-recovery']);
-
 /** Returns a warning line for each caveat, except the memory budget's, which has its own warning with advice. */
 export function caveatWarnings(caveats: readonly Caveat[], scenario: ScenarioDoc): string[] {
   return caveats
     .filter(({ why }) => why !== 'memory')
-    .flatMap((caveat) =>
-      UNPREFIXED.has(caveat.says[0])
-        ? [formatStatement(caveat.says, english)]
-        : caveatLines(reportedCaveats([caveat], scenario)),
-    );
+    .flatMap((caveat) => caveatLines(reportedCaveats([caveat], scenario)));
 }
 
 /** Converts the caveats of a run to the report's `damage` and `notJudged`. */

@@ -45,12 +45,7 @@ export class CheckpointAgeLog {
     }
     const { ts, ageUs } = reached;
     if (ts === last?.ts && Math.abs(ageUs - lagAt(last, at)) < US_PER_MS) return;
-    // The period is the shorter of the last two intervals, because a stall says nothing about the normal period.
-    const periodUs =
-      last === null || last.ts === TS_ZERO || last.ts === ts
-        ? 0
-        : Math.min(at - last.at, last.at - (steps.at(-2)?.at ?? -Infinity));
-    steps.push({ at, checkpoint: { at, ts, ageUs, periodUs } });
+    steps.push({ at, checkpoint: { at, ts, ageUs } });
   }
 
   /** When the checkpoint first had a timestamp; Infinity if it has had none. */

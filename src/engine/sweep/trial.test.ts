@@ -95,8 +95,10 @@ describe('a sweep finds no failure in a story', () => {
 test('after a disaster a run is at rest once its recovery has ended', () => {
   const warningsAt = (untilUs: number) =>
     engineAt(storyOf('dr-redo', { stopWhenDrained: true, untilUs }), untilUs).report().warnings;
-  expect(warningsAt(storyOf('dr-redo').untilUs)).not.toContain('the run did not come to rest before its end');
-  expect(warningsAt(5 * S)).toContain('the run did not come to rest before its end');
+  expect(warningsAt(storyOf('dr-redo').untilUs)).not.toContain(
+    'not judged: the run did not come to rest before its end',
+  );
+  expect(warningsAt(5 * S)).toContain('not judged: the run did not come to rest before its end');
 });
 
 test.each(['dr-redo', 'dr-undo'])('%s: a sweep waits for the recovery, not for the lost cluster', (id) => {

@@ -1,5 +1,4 @@
 import { Fragment, useState } from 'react';
-import { legacyMenuLabel } from '../offers/legacy-label.ts';
 import { isOneClickAction, type OfferedMenuAction } from '../offers/offer.ts';
 import { isRedundantAction } from '../offers/redundant.ts';
 import { usePage } from '../state/context.ts';
@@ -65,7 +64,6 @@ export function ActionMenuItem({
   const isShort = shortName !== undefined;
   const data = {
     'data-action': isOneClickAction(offer) ? JSON.stringify(offer.action) : undefined,
-    'data-formerly': named(legacyMenuLabel(offer)),
   };
   const reason = isRefused && (
     <span className={isShort ? 'sr-only' : 'truncate text-2xs leading-[14px]'}>

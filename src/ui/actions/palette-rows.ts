@@ -1,6 +1,5 @@
 import { type DraftAction, formatAction } from '../../scenario/actions/index.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
-import { legacyMenuLabel } from '../offers/legacy-label.ts';
 import {
   isOneClickAction,
   type OfferedMenuAction,
@@ -57,7 +56,6 @@ export function paletteRowForAction(
     group,
     offer,
     hint,
-    searchWords: legacyMenuLabel(offer),
     run: () => take(offer),
   };
 }

@@ -79,9 +79,9 @@ test('a write that is merely on its way does not wait', () => {
 });
 
 test('a lag rises up to the playhead while its checkpoint stands still, and before there is one', () => {
-  const checkpoint = { at: S, ts: TS_MAX, ageUs: S, periodUs: 0 };
+  const checkpoint = { at: S, ts: TS_MAX, ageUs: S };
   const stuck: LagCurve = { changefeed: 'cf-1', points: [{ at: S, us: 1.2 * S }], checkpoint };
-  const start = { at: 2 * S, ts: TS_ZERO, ageUs: 0, periodUs: 0 };
+  const start = { at: 2 * S, ts: TS_ZERO, ageUs: 0 };
   const curves = [stuck, { changefeed: 'cf-2', points: [], checkpoint: start }];
   expect(curves.map((curve) => lagSamplesUntil(curve, 8 * S).at(-1))).toEqual([
     { at: 8 * S, value: 8 * S },

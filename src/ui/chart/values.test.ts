@@ -92,7 +92,6 @@ describe('a curve of lag', () => {
       at: 2 * ONE_SECOND_IN_US,
       ageUs: ONE_SECOND_IN_US,
       ts: TS_ZERO,
-      periodUs: ONE_SECOND_IN_US,
     };
     const samples = lagSamplesUntil(
       { changefeed: 'cf-1', points: testLagPoints([5_000, 9_000]), checkpoint },

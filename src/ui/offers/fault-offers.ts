@@ -6,7 +6,7 @@ import { refTo } from '../base/refs.ts';
 import { describeCause } from '../base/cause-text.ts';
 import { zoneCutFault } from '../base/cut-zones.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
-import { say, tell } from '../strings/index.ts';
+import { say } from '../strings/index.ts';
 import { healLabelKeyOf } from './common-offers.ts';
 import { offerFormAction, offerOneClickAction } from './offer.ts';
 import type { OfferedMenuAction } from './offer.ts';
@@ -125,14 +125,11 @@ function healOffers(frame: Frame): readonly OfferedMenuAction[] {
       say.offers.labels[healLabelKeyOf(fault.fault)],
       describeCause(fault.says, frame),
     );
-    return {
-      ...offerOneClickAction('faults', { do: 'heal', id: fault.id }, words, [
-        ...about,
-        ...zones.map((zone) => refTo.zone(zone.id)),
-        ...links.map(([a, b]) => refTo.link(a.id, b.id)),
-      ]),
-      formerly: say.offers.heal(tell(fault.says)),
-    };
+    return offerOneClickAction('faults', { do: 'heal', id: fault.id }, words, [
+      ...about,
+      ...zones.map((zone) => refTo.zone(zone.id)),
+      ...links.map(([a, b]) => refTo.link(a.id, b.id)),
+    ]);
   });
 }
 

@@ -4,8 +4,6 @@ import type { DraftAction } from '../../scenario/actions/index.ts';
 
 interface Common {
   readonly words: string;
-  /** The menu action's label up to release 0.5, if `legacyMenuLabel` cannot derive it. */
-  readonly formerly?: string;
   /** The part of the label that distinguishes this menu entry from others of its kind, if the action itself lacks that text. */
   readonly detail?: string;
   /** Why the action cannot be done, or '' if it can. The engine's refusals are added by `markRefusedActions`. */

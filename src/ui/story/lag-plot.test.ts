@@ -30,7 +30,6 @@ const checkpoint = (atMs: number, ageMs: number) => ({
   at: atMs * ONE_MS_IN_US,
   ageUs: ageMs * ONE_MS_IN_US,
   ts: TS_ZERO,
-  periodUs: ONE_SECOND_IN_US,
 });
 
 /** Returns a test lag plot, in which a lag of 0 is at y = 300, and each second is 50 px lower. */

@@ -46,7 +46,7 @@ const listText = (name: string, list: Given): string =>
 
 function run(stores: Given, regions: Given) {
   const files = { 'stores.json': listText('stores', stores), 'regions.json': listText('regions', regions) };
-  return cli(['import', 'pd', '--stores', 'stores.json', '--regions', 'regions.json'], { files });
+  return cli(['inspect', 'stores.json', 'regions.json', '--document', '--keep-names'], { files });
 }
 
 async function imported(stores: Given, regions: Given) {
@@ -56,7 +56,7 @@ async function imported(stores: Given, regions: Given) {
   return { doc: parsed.value, notes: err };
 }
 
-describe('import pd', () => {
+describe('inspect --document --keep-names', () => {
   test('takes zones, stores, boundaries and leaders over, and the result runs', async () => {
     const { doc: scenario } = await imported(STORES, REGIONS);
     expect(scenario.cluster.azs.map((zone) => zone.name)).toEqual(['east', 'north', 'west']);
