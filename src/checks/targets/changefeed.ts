@@ -3,10 +3,10 @@ import { isRowKey } from '../../model/record-key.ts';
 import type { Ts } from '../../model/ts.ts';
 import { firstKeysSorted, formatFirstKeys } from '../../model/verdict.ts';
 import type { CausingCommand, Caveat } from '../../model/verdict.ts';
-import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { scopeCoversChange } from '../basis/changefeed-scopes.ts';
 import type { ChangefeedScopes } from '../basis/changefeed-scopes.ts';
 import type { ForfeitedGuarantees } from '../basis/forfeited-guarantees.ts';
+import type { PlannedChangefeed } from '../basis/shared-state.ts';
 import type { ReplicatedTables } from '../basis/replicated-tables.ts';
 
 /** What the check of target contents knows of a changefeed, for as long as it writes to one target. */
@@ -21,8 +21,8 @@ export interface WatchedChangefeed {
   readonly place: string;
   readonly isDatabase: boolean;
   readonly tablesOnly: boolean;
-  /** True if the scenario itself gives the changefeed keys that its format cannot carry. */
-  readonly isUnfit: boolean;
+  /** The changefeed as the scenario defines it; undefined if a command chose its sink. */
+  readonly planned: PlannedChangefeed | undefined;
   readonly scopes: ChangefeedScopes;
   checkpoint: Ts;
   /** The number of the last upstream version that was added to `due`, the versions waiting to be compared with the sink's destination. */
@@ -32,11 +32,6 @@ export interface WatchedChangefeed {
   ahead: number;
   /** How many changes of raw keys in the changefeed's range were dropped because its format cannot carry them. */
   dropped: number;
-  /**
-   * The mismatches caused by another changefeed that the scenario lets write to the same destination: how many, and the first one. Null if
-   * there are none.
-   */
-  shared: { readonly count: number; readonly first: ViolationStatement } | null;
   /** By span, the process that replicates that span. */
   readonly holders: Map<string, ProcessId>;
   /** The keys of rows that are older than the changefeed, and that nobody had copied into the target database. */
@@ -71,7 +66,7 @@ export function changefeedTargetCaveats(
   choices: ForfeitedGuarantees,
 ): readonly Caveat[] {
   const all: Caveat[] = [];
-  const { id, ahead, dropped, neverCopied, shared } = changefeed;
+  const { id, ahead, dropped, neverCopied } = changefeed;
   const { size } = neverCopied;
   changefeed.neverCopiedNamed ??= firstKeysSorted(neverCopied);
   const keys = changefeed.neverCopiedNamed;
@@ -88,11 +83,6 @@ export function changefeedTargetCaveats(
       ...{ ...damage, id: `${check}/dropped/${id}`, size: dropped, unit: 'changes', keys: [] },
       cause: cause ?? newestRawWrite(choices),
       says: ['damage.not-carried', id, dropped],
-    });
-  if (shared !== null)
-    all.push({
-      ...{ ...damage, id: `${check}/shared/${id}`, size: shared.count, unit: 'findings', keys: [] },
-      says: ['damage.findings', check, shared.count, shared.first],
     });
   if (ahead > 0)
     all.push({

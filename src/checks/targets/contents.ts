@@ -1,5 +1,5 @@
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
-import { isRowKey, tableOfKey } from '../../model/record-key.ts';
+import { isRowKey, tableOfKey, isRecordKey } from '../../model/record-key.ts';
 import { parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
 import type { SinkSpec } from '../../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
@@ -171,13 +171,11 @@ class TargetContents extends CheckBase {
     const target = spec.value;
     const { server } = target;
     const place = `${server} ${topicOrRoot(target)}`;
-    const isUnfit = this.basis.changefeeds.some(
-      (each) => each.id === id && each.sink === sink && each.isUnfit === true,
-    );
+    const planned = this.basis.changefeeds.find((each) => each.id === id && each.sink === sink);
     this.changefeeds.set(id, {
-      isUnfit,
+      planned,
       ...{ id, sink, server, place, isDatabase: target.kind === 'mysql', tablesOnly: !takesRawKeys(target) },
-      ...{ scopes: new ChangefeedScopes(), checkpoint: TS_ZERO, seen: 0, ahead: 0, dropped: 0, shared: null },
+      ...{ scopes: new ChangefeedScopes(), checkpoint: TS_ZERO, seen: 0, ahead: 0, dropped: 0 },
       ...{ due: new Set(), holders: new Map(), wrong: new Set(), isComplete: false },
       ...{ neverCopied: new Set(), neverCopiedNamed: null },
     });
@@ -290,20 +288,13 @@ class TargetContents extends CheckBase {
     const found = this.settleDue(changefeed, scope, finished);
     const causeOf = ({ last }: Wrong) => this.causeOf(changefeed, last);
     for (const { cause, wrong } of this.basis.choices.splitByCause(this.id, found, causeOf, [server])) {
-      const isOwn = ({ last }: Wrong) => cause !== null || (last?.changefeed ?? id) === id;
-      const own = wrong.find(isOwn);
-      const { key, last } = own ?? wrong[0];
+      const [{ key, last }] = wrong;
       const culprit = last?.culprit ?? ['culprit.none'];
       const says: ViolationStatement =
         changefeed.isDatabase && culprit[0] !== 'culprit.format'
           ? ['target-contents.differs', id, server, ...this.compareRows(changefeed), key, culprit]
           : ['target-contents.lacks', id, server, wrong.length, checkpoint, key, culprit];
-      if (own !== undefined) say(says, cause);
-      else
-        changefeed.shared = {
-          count: (changefeed.shared?.count ?? 0) + 1,
-          first: changefeed.shared?.first ?? says,
-        };
+      say(says, cause);
     }
   }
 
@@ -367,7 +358,9 @@ class TargetContents extends CheckBase {
 
   /** Handles a change that the sink's format cannot carry. It is a mismatch, unless a command chose that sink or wrote the stray key. */
   private onDropped(changefeed: WatchedChangefeed, key: string): Wrong[] {
-    if (!changefeed.isUnfit) {
+    const { planned } = changefeed;
+    // Only a workload writes the records of a table without a schema.
+    if (planned === undefined || (planned.isUnfit !== true && !isRecordKey(key))) {
       changefeed.dropped++;
       return [];
     }

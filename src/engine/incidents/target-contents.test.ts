@@ -180,18 +180,18 @@ test('a put that the document’s changefeed cannot carry is named as the cause'
   expect(damage).toMatchObject([{ cause: 'at=1s put key=a value="1"', size: 1, unit: 'changes' }]);
 });
 
-test('two changefeeds of a document that overwrite each other’s files do damage, and break no promise', () => {
+test('two changefeeds of a document that overwrite each other’s files lose changes that no command gave up', () => {
   const changefeeds = [
     { id: 'low', endKey: 't1_r5', sink: CSV },
     { id: 'high', startKey: 't1_r5', sink: CSV },
   ];
   // With this seed both changefeeds flush at once. Otherwise the second finds the first one's file, and takes the next number.
-  const { ok, damage } = new QueryableTestRun(
+  const { checks, damage } = new QueryableTestRun(
     bank([], [], [`cluster.changefeeds=${JSON.stringify(changefeeds)}`, 'seed=1']),
     8,
   ).engine.report();
-  expect([ok, damage[0]?.cause]).toEqual([true, null]);
-  expect(damage[0]?.words).toContain('overwrote');
+  expect(damage).toEqual([]);
+  expect(checks.find(({ id }) => id === 'target-contents')?.first?.words).toContain('overwrote');
 });
 
 test('changes beyond the checkpoint are not judged once the changefeed is removed or stops following', () => {
