@@ -67,16 +67,12 @@ export function takeStatement(slot: Slot, host: OperationHost, ctx: ActorContext
   } else change(slot, { queue }, { ending: statement.type });
   slot.typed = typed;
   slot.invokedAtUs = ctx.monotonicUs();
-  renewDeadline(slot, ctx);
+  slot.deadlineUs = slot.invokedAtUs + ctx.limit('client.op-seconds') * US_PER_S;
   const about = { client: host.process, request: slot.request };
   ctx.trace({ kind: 'txn.statement', ...about, txn: name, statement: statement.type });
   const key = (statement.type === 'update' ? statement.keys : reads)[0] ?? '';
   ctx.report({ is: 'write-began', ...about, op: 'txn', key });
   return true;
-}
-
-export function renewDeadline(slot: Slot, ctx: ActorContext): void {
-  slot.deadlineUs = ctx.monotonicUs() + ctx.limit('client.op-seconds') * US_PER_S;
 }
 
 /** The statement under way is over. Each is answered once. */

@@ -5,20 +5,14 @@ import { readableValue } from '../../../model/table-row.ts';
 import { type Ts, TS_ZERO } from '../../../model/ts.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
 import type { CallSpec } from '../../tikv-client/call.ts';
+import { renewBudget } from '../../tikv-client/txn/budget.ts';
 import type { Ending, TxnHost, TxnNews, TxnPlan, TxnWrite } from '../../tikv-client/txn/host.ts';
 import { workOf } from '../../tikv-client/txn/send.ts';
 import { transaction } from '../../tikv-client/txn/transaction.ts';
 import { waitsForTs } from '../../tikv-client/txn/work.ts';
 import type { OperationHost, OperationKind } from '../operation.ts';
 import type { Slot } from '../slot.ts';
-import {
-  answerStatement,
-  enqueue,
-  renewDeadline,
-  scriptOf,
-  skipStatement,
-  takeStatement,
-} from './named-txn.ts';
+import { answerStatement, enqueue, scriptOf, skipStatement, takeStatement } from './named-txn.ts';
 import { mayWrite, mutationsOf } from './txn-program.ts';
 import type { Statement, TxnSpec } from './txn-program.ts';
 import { abortReasonOf } from '../../../model/txn.ts';
@@ -158,7 +152,7 @@ class WorkloadTxn implements TxnHost {
       case 'answered': {
         const isAdvancing = script !== null && news.progress === 'made';
         // The deadline bounds the retries of a call, not a lock wait or a long statement.
-        if (isAdvancing || news.progress === 'lock-wait') renewDeadline(slot, ctx);
+        if (isAdvancing || news.progress === 'lock-wait') renewBudget(slot, ctx);
         if (isAdvancing) ctx.report({ is: 'write-advanced', request });
         return;
       }

@@ -4,6 +4,7 @@ import { rangeContains } from '../../../model/region.ts';
 import type { KeyRange } from '../../../model/region.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
+import { renewBudget } from './budget.ts';
 import type { TxnCaller, TxnHost, TxnWrite } from './host.ts';
 import { lockRequest } from './lock-request.ts';
 import { send, workOf } from './send.ts';
@@ -29,6 +30,7 @@ export function beginPhase(
 ): void {
   const work = workOf(caller);
   caller.work = { ...work, phase, items: [], queue: work.mutations } satisfies TxnWork;
+  renewBudget(caller, ctx);
   sendBatches(caller, host, ctx);
 }
 

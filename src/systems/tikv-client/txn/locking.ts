@@ -2,6 +2,7 @@ import { must } from '../../../base/assert.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
 import { sendBatches } from './batches.ts';
+import { askTs, renewBudget } from './budget.ts';
 import { armHeartBeat } from './heartbeats.ts';
 import type { TxnCaller, TxnHost, TxnWrite } from './host.ts';
 import { workOf } from './send.ts';
@@ -23,6 +24,7 @@ export function beginLocking(
   const queue = keys.map((key): TxnWrite => ({ op: 'lock', key, value: null }));
   const mutations = [...work.mutations, ...queue];
   caller.work = { ...work, phase: 'lock', items: [], queue, mutations, waitsSinceUs: null } satisfies TxnWork;
+  renewBudget(caller, ctx);
   sendBatches(caller, host, ctx);
 }
 
@@ -59,10 +61,11 @@ export function onLockConflict(caller: TxnCaller, host: TxnHost, ctx: ActorConte
   host.cancel(caller);
   const queue = [...lacking, ...work.queue];
   caller.work = { ...work, phase: 'for-update-ts', items: [], queue, isBeating: false } satisfies TxnWork;
-  host.askTs(caller, ctx);
+  askTs(caller, host, ctx);
 }
 
 export function onForUpdateTs(caller: TxnCaller, forUpdateTs: Ts, host: TxnHost, ctx: ActorContext): void {
   caller.work = { ...workOf(caller), phase: 'lock', forUpdateTs } satisfies TxnWork;
+  renewBudget(caller, ctx);
   sendBatches(caller, host, ctx);
 }

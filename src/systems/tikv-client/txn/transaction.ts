@@ -11,6 +11,7 @@ import type { ActorContext } from '../../../sim/actor.ts';
 import type { KeyError, KvPrewriteResponse, TxnResponse } from '../../tikv/msg.ts';
 import type { Answer, Call } from '../call.ts';
 import { beginPhase, isOnePc, regroup, sendBatches, sendItem } from './batches.ts';
+import { askTs, renewBudget } from './budget.ts';
 import { armHeartBeat, heartBeat, onHeartBeatEnded } from './heartbeats.ts';
 import type { Progress, TxnCaller, TxnHost, TxnWrite } from './host.ts';
 import { lockWaitLeftUs } from './lock-request.ts';
@@ -32,8 +33,8 @@ type KvAnswer = Answer & TxnResponse;
  */
 export const transaction = {
   begin(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
-    caller.work = FRESH;
-    host.askTs(caller, ctx);
+    caller.work = { ...FRESH, retriesUntilUs: caller.deadlineUs } satisfies TxnWork;
+    askTs(caller, host, ctx);
   },
 
   onTs(caller: TxnCaller, ts: Ts, host: TxnHost, ctx: ActorContext): void {
@@ -128,7 +129,7 @@ function progressOf({ kind, keyError }: KvAnswer, phase: TxnWork['phase']): Prog
 /* ---- statements --------------------------------------------------------------------------------------------- */
 
 function start(caller: TxnCaller, startTs: Ts, host: TxnHost, ctx: ActorContext): void {
-  const work: TxnWork = { ...FRESH, phase: 'idle', startTs, startedUs: ctx.monotonicUs() };
+  const work: TxnWork = { ...workOf(caller), phase: 'idle', startTs, startedUs: ctx.monotonicUs() };
   if (host.planOf(caller).mode === 'pessimistic') {
     const lockTtlMs = Math.floor(must(host.txn, 'settings of transactions').managedTtlUs / US_PER_MS);
     const options = { ...work.options, lockTtlMs, keepAlive: true };
@@ -154,6 +155,7 @@ function nextStatement(caller: TxnCaller, host: TxnHost, ctx: ActorContext): voi
   const work: TxnWork = { ...before, statements: before.statements + 1, values };
   if (work.forUpdateTs === undefined) {
     caller.work = { ...work, phase: 'read', items: readItems(keys) } satisfies TxnWork;
+    renewBudget(caller, ctx);
     if (keys.length === 0) onAllRead(caller, host, ctx);
     else keys.forEach((_key, index) => sendItem(caller, index, host, ctx));
     return;
@@ -219,7 +221,7 @@ function beginCommit(caller: TxnCaller, writes: readonly TxnWrite[], host: TxnHo
   if (options.asyncCommit || options.onePc) {
     // Its commit ts comes from the stores, and must still be above that of whatever has committed by now.
     caller.work = { ...work, phase: 'min-commit-ts' } satisfies TxnWork;
-    host.askTs(caller, ctx);
+    askTs(caller, host, ctx);
   } else {
     caller.work = work;
     prewrite(caller, work.forUpdateTs ?? work.startTs, host, ctx);
@@ -268,7 +270,7 @@ function onPrewritten(
     return;
   }
   caller.work = { ...work, phase: 'commit-ts' } satisfies TxnWork;
-  host.askTs(caller, ctx);
+  askTs(caller, host, ctx);
 }
 
 function endInOnePhase(caller: TxnCaller, commitTs: Ts, host: TxnHost, ctx: ActorContext): void {
@@ -317,7 +319,7 @@ function onCommitError(
     ctx.sometimes('txn.commit-ts-pushed');
     host.cancel(caller);
     caller.work = { ...work, phase: 'commit-ts', isBeating: false } satisfies TxnWork;
-    host.askTs(caller, ctx);
+    askTs(caller, host, ctx);
     return;
   }
   ctx.sometimes('txn.primary-gone-at-commit');
@@ -386,16 +388,15 @@ function onRolledBack(caller: TxnCaller, index: number, host: TxnHost, ctx: Acto
 }
 
 function abort(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
-  const { startTs, error, again } = workOf(caller);
-  const isRetried =
-    again && host.planOf(caller).ending === undefined && ctx.monotonicUs() < caller.deadlineUs;
+  const { startTs, error, again, retriesUntilUs } = workOf(caller);
+  const isRetried = again && host.planOf(caller).ending === undefined && ctx.monotonicUs() < retriesUntilUs;
   host.tell(caller, { type: 'conflict', startTs, error, isRetried }, ctx);
   if (!isRetried) {
     host.end(caller, 'failed', ctx);
     return;
   }
-  caller.work = FRESH;
-  host.askTs(caller, ctx);
+  caller.work = { ...FRESH, retriesUntilUs } satisfies TxnWork;
+  askTs(caller, host, ctx);
 }
 
 /** Its time is over. Whether it is committed is in doubt once the commit of its primary was sent. */

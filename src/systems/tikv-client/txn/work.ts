@@ -68,6 +68,8 @@ export interface TxnWork {
   /** Why it rolls back, and whether the same is tried again. */
   readonly error: ClientFailure;
   readonly again: boolean;
+  /** Until when a transaction that was aborted by another one is started again (monotonic µs). */
+  readonly retriesUntilUs: number;
 }
 
 export const FRESH: TxnWork = {
@@ -92,6 +94,7 @@ export const FRESH: TxnWork = {
   isBeating: false,
   error: ['failure.rolled-back'],
   again: false,
+  retriesUntilUs: 0,
 };
 
 export function waitsForTs({ phase }: TxnWork): boolean {
