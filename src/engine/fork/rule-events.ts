@@ -63,6 +63,8 @@ export const EVENT_KINDS_BY_RULE: Readonly<Record<string, RuleEventKinds>> = {
   'R-LOCKS-TRANSFER': { after: ['raft.role-changed'], instead: 'txn.locks-moved' },
   'R-LOCKS-MERGE': { after: ['region.merge-committed'], instead: 'txn.locks-moved' },
   'R-TXN-LOST-LOCK': { before: ['process.crashed', 'txn.locked'], instead: 'txn.refused' },
+  'R-FAIR-FRESH-TS': { before: ['txn.waits', 'txn.locked'] },
+  'R-FAIR-SAME-LOCK': { before: ['process.crashed', 'txn.locked'], instead: 'txn.refused' },
   'R-SYNCPOINT-KEEP': { before: ['process.crashed', 'owner.elected'], instead: 'syncpoint.repeated' },
   'R-DDL-BARRIER-MIN': { before: ['ddl.done'] },
   'R-DDL-RESUME': { before: ['fault.began', 'process.crashed'], instead: 'ddl.sent' },

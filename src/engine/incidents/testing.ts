@@ -18,6 +18,8 @@ export interface Incident {
   /** Settings written as for `--set`, without the prefix `config.`. */
   readonly set?: readonly string[];
   readonly limits?: object;
+  /** The protocol rules that are switched off. */
+  readonly off?: readonly string[];
   readonly mayBeRefused?: true;
   /** Commands written as for `--do`, without the prefix `at=`. */
   readonly script: readonly string[];
@@ -42,6 +44,7 @@ export function replayIncident(incident: Incident) {
     workload = [],
     set = [],
     limits,
+    off = [],
     mayBeRefused,
     script,
   } = incident;
@@ -58,6 +61,7 @@ export function replayIncident(incident: Incident) {
       config,
       workload,
       commands,
+      rules: { off },
       ...(limits && { limits }),
     }),
   );

@@ -63,6 +63,16 @@ describe('two variants', () => {
     return effects.value;
   };
 
+  test('an unfair queue is slower, although it serves a few writes sooner', () => {
+    const fair = storyOf('txn-fair-queue');
+    const unfair = { ...fair, config: { ...fair.config, txn: { ...fair.config.txn, fairLocking: false } } };
+    const { a, b } = must(
+      between(fair, unfair).find(({ figure }) => figure === 'latency'),
+      'an effect',
+    );
+    expect(b).toBeGreaterThan(a);
+  });
+
   test('a cut link is worse, although its percentiles are better', () => {
     const calm = storyWithoutCommands('first-light', 4);
     const cut = changedScenario(calm, ['1s fault id=f fault=cut-link from=client-1 to=store-2']);

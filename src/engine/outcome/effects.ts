@@ -45,7 +45,7 @@ export function metricDifferencesOf(a: ExperimentFigures, b: ExperimentFigures, 
     ...readers.lacks,
     ...restartDifferences(a, b),
     ...lagDifferences(a, b),
-    ...latencyDifferences(a, b, differsInSlowWrites),
+    ...latencyDifferences(a, b, differsInSlowWrites, service.length > 0),
   ];
   // Do not compare traffic if the runs differ in availability: heartbeats continue while writes wait, so an outage would look like more
   // bytes per write. A change in the read clients' traffic is reported separately.
@@ -96,17 +96,20 @@ function latencyDifferences(
   a: ExperimentFigures,
   b: ExperimentFigures,
   differsInSlowWrites: boolean,
+  differsInOutage: boolean,
 ): Effect[] {
   const of = (mean: 'meanWriteMs' | 'quickWriteMs', failuresMax: number) =>
     differing('latency', a[mean], b[mean], LATENCY_MIN_US / US_PER_MS, LATENCY_SHARE).filter(
       (effect) => Math.sign(effect.b - effect.a) * (a.failedWrites - b.failedWrites) <= failuresMax,
     );
-  const ofAll = differsInSlowWrites ? of('meanWriteMs', 0) : [];
-  if (ofAll.length > 0) return ofAll;
+  const ofAll = of('meanWriteMs', 0);
+  const usual = of('quickWriteMs', FEW_FAILURES_SHARE * Math.min(a.writes, b.writes));
+  // An unfair queue serves a few writes sooner and the rest much later. Unless an outage explains the slow ones, they count.
+  const isReversed =
+    !differsInOutage && ofAll.some((all) => usual.some((few) => few.b > few.a !== all.b > all.a));
+  if (ofAll.length > 0 && (differsInSlowWrites || isReversed)) return ofAll;
   const leavesOut = a.waitedWrites + b.waitedWrites > 0;
-  return of('quickWriteMs', FEW_FAILURES_SHARE * Math.min(a.writes, b.writes)).map((effect) =>
-    leavesOut ? { ...effect, isUsual: true } : effect,
-  );
+  return usual.map((effect) => (leavesOut ? { ...effect, isUsual: true } : effect));
 }
 
 /**

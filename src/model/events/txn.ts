@@ -105,10 +105,12 @@ export type TxnEvent =
       startTs: Ts;
       forUpdateTs: Ts;
       kept: 'memory' | 'log';
+      /** With fair locking: the key had a version above the request's for-update ts, and `forUpdateTs` is the commit ts of that version. */
+      hasConflict?: true;
     }
   /** A leader removed a pessimistic lock without writing a rollback record. */
   | { kind: 'txn.unlocked'; store: StoreId; region: RegionId; key: string; startTs: Ts }
-  /** A request for a pessimistic lock waits at the store. */
+  /** A request for a pessimistic lock waits at the store. With fair locking, this is traced again for each new holder. */
   | {
       kind: 'txn.waits';
       store: StoreId;

@@ -1,5 +1,5 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
-import { enumSetting, intervalSetting } from './setting.ts';
+import { booleanSetting, enumSetting, intervalSetting } from './setting.ts';
 
 /** Settings of pessimistic transactions. Optimistic ones use none of them. */
 export const TXN_SETTINGS = {
@@ -8,6 +8,11 @@ export const TXN_SETTINGS = {
    * once applied (`sync`). TiKV: `pessimistic-txn.in-memory` and `pessimistic-txn.pipelined`.
    */
   pessimisticLocks: enumSetting(['memory', 'pipelined', 'sync'], 'memory'),
+  /**
+   * A statement on one key keeps its place in the queue: a release hands it the lock, although the key has a newer version by then. Otherwise
+   * it must ask again, and a later request may get there first. TiDB: `tidb_pessimistic_txn_fair_locking`.
+   */
+  fairLocking: booleanSetting(true),
   /** How long a pessimistic transaction's locks outlive its last sign of life. It sends a heartbeat at half of this. client-go: `ManagedLockTTL`. */
   managedTtlUs: intervalSetting(20 * US_PER_S, 2 * US_PER_S),
   /** How long a request waits for a lock at the store, before its client checks on the holder. TiKV: `wait-for-lock-timeout`. */

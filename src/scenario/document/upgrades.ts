@@ -8,6 +8,7 @@ export const DOCUMENT_VERSION = 2;
 /** The settings whose default was different in version 1, with the value that they had. */
 export const V1_CONFIG = {
   pd: { schedulers: ['joint-state-checker'] },
+  txn: { fairLocking: false },
 } as const;
 
 /** The fields of workloads whose default was different in version 1, by kind of workload. */

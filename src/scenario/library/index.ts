@@ -52,7 +52,13 @@ import { latePrewriteStory } from './late-lock.ts';
 import { locksBeforeChangefeedStory } from './locks-before-feed.ts';
 import { staleObserveIdStory } from './old-observation.ts';
 import { txnLargeSinkStory, txnLongOrLargeStory } from './large-txn.ts';
-import { txnDeadlockStory, txnFollowStory, txnLockLostStory, txnLocksMoveStory } from './pessimistic.ts';
+import {
+  txnDeadlockStory,
+  txnFairQueueStory,
+  txnFollowStory,
+  txnLockLostStory,
+  txnLocksMoveStory,
+} from './pessimistic.ts';
 import { txnBankStory } from './txn-bank.ts';
 import { stuckLockStory } from './stuck-lock.ts';
 import { txnLockHoldsResolvedTsStory } from './txn-lock-holds-resolved-ts.ts';
@@ -130,6 +136,7 @@ const STORIES: readonly Story[] = [
   txnFollowStory,
   txnLongOrLargeStory,
   txnDeadlockStory,
+  txnFairQueueStory,
   txnLocksMoveStory,
   txnLockLostStory,
   txnLargeSinkStory,

@@ -125,6 +125,7 @@ const OF_STORY: Partial<Readonly<Record<StoryId, readonly string[]>>> = {
   ],
   'txn-deadlock': ['deadlock detector', 'lock wait', 'lock wait timeout', 'pessimistic lock'],
   'txn-locks-move': ['in-memory pessimistic lock', 'pipelined locking'],
+  'txn-fair-queue': ['fair locking', 'aggressive locking', 'lock contention', 'starvation'],
   'txn-lock-lost': ['PessimisticLockNotFound', 'in-memory pessimistic lock', 'lost lock'],
   'txn-large-sink': ['transaction-atomicity', 'split transaction', 'large transaction'],
   'txn-bank': [

@@ -7,8 +7,9 @@ import {
   SCRIPTED_CLIENT,
   seconds,
   txnUpdateCommand,
+  TIDB_CONFIG,
 } from './pessimistic-parts.ts';
-import { defineStory, STORY_CONFIG } from './story.ts';
+import { defineStory } from './story.ts';
 
 /** A row size at which one row fills a whole batch of a transaction's commit. */
 const ROW_BYTES = 16_384;
@@ -24,7 +25,7 @@ export const txnLongOrLargeStory = defineStory({
   untilUs: seconds(30),
   stopWhenDrained: true,
   rate: 1,
-  config: { ...STORY_CONFIG, net: { ...STORY_CONFIG.net, crossAzUs: 3_500 } },
+  config: { ...TIDB_CONFIG, net: { ...TIDB_CONFIG.net, crossAzUs: 3_500 } },
   limits: { 'txn.commit-concurrency': 1 },
   cluster: clusterWithMysqlSink(['t1_r10', 't1_r260']),
   workload: [
@@ -100,7 +101,7 @@ export const txnLargeSinkStory = defineStory({
     'With transaction-atomicity=table, the second gets it in one transaction.',
   untilUs: seconds(20),
   stopWhenDrained: true,
-  config: STORY_CONFIG,
+  config: TIDB_CONFIG,
   cluster: {
     ...clusterWithMysqlSink(['t1_r8']),
     changefeeds: [

@@ -2,6 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ClusterSpec, ScenarioCommand } from '../document/document.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import type { BankWorkload } from '../workloads/bank.ts';
+import { STORY_CONFIG } from './story.ts';
 
 /**
  * The parts shared by the scenarios whose commands run transactions with `txnBegin`. Those transactions use their own bank, so that the
@@ -10,6 +11,9 @@ import type { BankWorkload } from '../workloads/bank.ts';
 
 /** The client that runs the transactions begun with `txnBegin`, so that captions can tell its trace records from the workload's. */
 export const SCRIPTED_CLIENT = 'client-2';
+
+/** The settings of stories about TiDB's defaults, which include fair locking. */
+export const TIDB_CONFIG = { ...STORY_CONFIG, txn: { ...STORY_CONFIG.txn, fairLocking: true } };
 
 export const seconds = (count: number): number => Math.round(count * US_PER_S);
 

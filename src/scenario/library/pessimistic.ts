@@ -1,15 +1,19 @@
 import {
+  clusterWithMysqlSink,
+  idleBankWorkload,
   txnBeginCommand,
   txnCommitCommand,
   SCRIPTED_CLIENT,
   seconds,
   threeRegionSetup,
+  transferWorkload,
   txnTransferCommand,
   txnUpdateCommand,
+  TIDB_CONFIG,
 } from './pessimistic-parts.ts';
-import { defineStory, STORY_CONFIG } from './story.ts';
+import { defineStory } from './story.ts';
 
-const COMMON = { untilUs: seconds(20), stopWhenDrained: true, config: STORY_CONFIG };
+const COMMON = { untilUs: seconds(20), stopWhenDrained: true, config: TIDB_CONFIG };
 
 export const txnFollowStory = defineStory({
   id: 'txn-follow',
@@ -133,6 +137,72 @@ export const txnDeadlockStory = defineStory({
       id: 'drained',
       on: { kind: 'run.drained', nth: 1 },
       caption: '“east” is committed. The application would have to run “west” again.',
+    },
+  ],
+});
+
+export const txnFairQueueStory = defineStory({
+  id: 'txn-fair-queue',
+  title: 'A fair queue at a hot row',
+  shows:
+    'With fair locking, a release hands the row to the oldest transaction that waits, and the others stay queued. ' +
+    'Then eight threads crowd four rows. Compare runs the same without fair locking.',
+  ...COMMON,
+  cluster: clusterWithMysqlSink(['t1_r4', 't1_r8']),
+  workload: [
+    { ...transferWorkload('crowd', 10, 4, 6), threads: 8, thinkUs: 10_000, startAtUs: seconds(4) },
+    idleBankWorkload('bank', 0, 10),
+  ],
+  commands: [
+    txnBeginCommand(1, 'holder'),
+    txnUpdateCommand(1, 'holder', 5),
+    txnBeginCommand(1.2, 'older'),
+    txnBeginCommand(1.4, 'younger'),
+    txnUpdateCommand(1.4, 'younger', 5),
+    txnUpdateCommand(1.85, 'older', 5),
+    txnCommitCommand(2.4, 'holder'),
+    txnCommitCommand(3, 'older'),
+    txnCommitCommand(3.5, 'younger'),
+  ],
+  beats: [
+    { id: 'start', on: { at: 0 }, caption: '“holder” will lock account 5, and two more will want it.' },
+    {
+      id: 'waits',
+      on: { kind: 'txn.waits', nth: 1, region: 2 },
+      caption: '“younger” asks first, and waits at the store.',
+    },
+    {
+      id: 'queue',
+      on: { at: seconds(1.86) },
+      caption: '“older” asks later. The queue is ordered by start ts, so it goes to the front.',
+    },
+    {
+      id: 'handed-over',
+      on: { kind: 'txn.locked', nth: 2, region: 2 },
+      caption:
+        '“holder” commits, and the store hands the lock to “older”, although the row is newer than its for-update ts.',
+    },
+    {
+      id: 'repeated',
+      on: { at: seconds(2.45) },
+      caption:
+        '“older” has repeated its statement with a fresh ts, and kept the lock meanwhile. “younger” now waits for it.',
+    },
+    {
+      id: 'next',
+      on: { kind: 'txn.locked', nth: 3, region: 2 },
+      caption: '“older” commits, and “younger” has its turn.',
+    },
+    {
+      id: 'crowd',
+      on: { at: seconds(4) },
+      caption: 'Eight threads now crowd four other accounts, and queue at each in the same way.',
+    },
+    {
+      id: 'drained',
+      on: { kind: 'run.drained', nth: 1 },
+      caption:
+        'Without fair locking, a woken waiter must ask again, and may be overtaken. Compare shows the cost.',
     },
   ],
 });

@@ -81,7 +81,7 @@ export const TXN_RULES: readonly RuleSpec[] = [
   ),
   defineRule(
     'R-TXN-LOCK-NEWEST',
-    'A pessimistic lock request fails (WriteConflict) if the key has a version newer than the for-update ts, and the statement is retried.',
+    'If the key has a version newer than the for-update ts, a pessimistic lock request reports the conflict, and the statement is repeated.',
     [SNAPSHOT, SUM],
     'tikv: src/storage/txn/actions/acquire_pessimistic_lock.rs',
     'txn-follow',
@@ -127,5 +127,18 @@ export const TXN_RULES: readonly RuleSpec[] = [
     [SNAPSHOT, SUM],
     'tikv: src/storage/txn/actions/prewrite.rs (amend_pessimistic_lock)',
     'txn-lock-lost',
+  ),
+  defineRule(
+    'R-FAIR-FRESH-TS',
+    'A statement that got its lock with a conflict is repeated with a fresh for-update ts.',
+    [SNAPSHOT, 'old-value'],
+    'client-go: txnkv/transaction/txn.go (LockedWithConflictTS)',
+    'txn-fair-queue',
+  ),
+  defineRule(
+    'R-FAIR-SAME-LOCK',
+    'A prewrite fails (PessimisticLockNotFound) if a fair lock has another for-update ts than its client was told: a delayed request has taken it again.',
+    [SNAPSHOT, SUM],
+    'tikv: src/storage/txn/actions/prewrite.rs (expected_for_update_ts)',
   ),
 ];

@@ -123,6 +123,7 @@ export const TEST_CONFIG: SystemConfig = {
   reads: { advanceTsIntervalUs: 500_000, pollUs: 200_000, gcNoticeUs: 10_000_000 },
   txn: {
     pessimisticLocks: 'memory',
+    fairLocking: true,
     managedTtlUs: 2_000_000,
     lockWaitUs: 100_000,
     lockWaitTimeoutUs: 5_000_000,

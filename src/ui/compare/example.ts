@@ -2,6 +2,7 @@ import { isDeepEqual } from '../../base/deep-equal.ts';
 import { type SimTime, US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { type VariantChanges, NO_VARIANT_CHANGES } from '../../scenario/document/variant.ts';
+import type { StoryId } from '../../scenario/library/catalogue.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import {
   RULES_WITH_FAILING_STORY,
@@ -27,11 +28,16 @@ export interface ExampleVariant {
 }
 
 /**
- * Returns a suggested variant to compare with this run: the safety rule of its story toggled if that alone changes the result, or else
- * slower disks.
+ * Returns a suggested variant to compare with this run: the other way of locking in the story about that, the safety rule of its story
+ * toggled if that alone changes the result, or else slower disks.
  */
 export function exampleVariantFor(scenario: ScenarioDoc): ExampleVariant {
   const words = say.compare.example;
+  if (scenario.id === ('txn-fair-queue' satisfies StoryId)) {
+    const isFair = !scenario.config.txn.fairLocking;
+    const changes = { ...NO_VARIANT_CHANGES, set: [`config.txn.fairLocking=${isFair}`] };
+    return { question: words.fairLocking(isFair), changes, until: scenario.untilUs };
+  }
   const rule = RULES_WITH_FAILING_STORY.find((each) => decides(each, scenario));
   if (rule !== undefined) {
     const way = ruleHolds(scenario.rules, rule.id) ? 'off' : 'on';

@@ -34,6 +34,10 @@ const ANSWERS: Readonly<Record<string, Answer | undefined>> = {
       if (closing !== undefined) return [words().victim(life.name, life.end.at - closing.from)];
       return isCommitted(life) ? [words().survivor(life.name, waitedUs(life))] : [];
     }),
+  'txn-fair-queue': (lives) =>
+    lives
+      .filter((life) => isCommitted(life) && life.waits.length > 0)
+      .map((life) => words().survivor(life.name, waitedUs(life))),
   'txn-locks-move': ([holder, ...waiters]) =>
     holder === undefined || waiters.length === 0
       ? []

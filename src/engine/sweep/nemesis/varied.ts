@@ -1,4 +1,5 @@
 import type { Rng } from '../../../base/rng.ts';
+import type { TxnConfig } from '../../../model/config.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { hasPessimisticTxns } from '../../../scenario/workloads/traits.ts';
 import { oneOf } from './chance.ts';
@@ -24,16 +25,23 @@ export function drawVariedScenario(
     ? { workload: given.workload, names: [] }
     : drawLoad(given, untilUs, needs, rng.fork('load'));
   const { config: drawn, names: ofSettings } = drawSettings(given.config, needs, rng.fork('settings'));
-  const isUsual = hasPessimisticTxns({ ...given, workload }) && drawn.txn.pessimisticLocks === 'memory';
-  const pessimisticLocks = oneOf(
-    ['memory', 'memory', 'pipelined', 'sync'] as const,
-    rng.fork('pessimistic locks'),
-  );
-  const config = isUsual ? { ...drawn, txn: { ...drawn.txn, pessimisticLocks } } : drawn;
+  const config = hasPessimisticTxns({ ...given, workload })
+    ? { ...drawn, txn: drawLocking(drawn.txn, !hasPessimisticTxns(given), rng) }
+    : drawn;
   const changefeeds = drawFilters(given, rng.fork('filters'));
   const isFiltered = changefeeds.some(({ filter }) => filter !== undefined);
   return {
     scenario: { ...given, cluster: { ...given.cluster, changefeeds }, workload, config },
     names: [...ofLoad, ...ofSettings, ...(isFiltered ? ['table filter'] : [])],
+  };
+}
+
+/** Draws each setting of pessimistic locks that has its default. Fair locking is also drawn where `isUnused`: the scenario has chosen nothing. */
+function drawLocking(txn: TxnConfig, isUnused: boolean, rng: Rng): TxnConfig {
+  const kept = oneOf(['memory', 'memory', 'pipelined', 'sync'] as const, rng.fork('pessimistic locks'));
+  return {
+    ...txn,
+    pessimisticLocks: txn.pessimisticLocks === 'memory' ? kept : txn.pessimisticLocks,
+    fairLocking: (txn.fairLocking || isUnused) && rng.fork('fair locking').chance(2, 3),
   };
 }

@@ -38,8 +38,8 @@ export const txnLogLines: LogLinesFor<TxnEvent['kind']> = {
     `${client}: transaction ${formatTs(startTs)} sends its prewrites`,
   'txn.lock-proposed': ({ region, store, key, startTs }) =>
     `Region ${region}: store ${store} proposes the pessimistic lock of ${key} for transaction ${formatTs(startTs)}`,
-  'txn.locked': ({ region, store, key, startTs, kept }) =>
-    `Region ${region}: store ${store} locks ${key} for transaction ${formatTs(startTs)}, in its ${kept}`,
+  'txn.locked': ({ region, store, key, startTs, kept, hasConflict }) =>
+    `Region ${region}: store ${store} locks ${key} for transaction ${formatTs(startTs)}, in its ${kept}${hasConflict ? ', and reports a newer version' : ''}`,
   'txn.unlocked': ({ region, store, key, startTs }) =>
     `Region ${region}: store ${store} removes the pessimistic lock of transaction ${formatTs(startTs)} from ${key}`,
   'txn.waits': ({ store, key, startTs, holderTs }) =>

@@ -69,6 +69,10 @@ class WorkloadTxn implements TxnHost {
     return ruleOn(this.host.rules, 'R-TXN-PRIMARY-FIRST');
   }
 
+  get repeatsWithFreshTs(): boolean {
+    return ruleOn(this.host.rules, 'R-FAIR-FRESH-TS');
+  }
+
   planOf(slot: Slot): TxnPlan {
     return specOf(slot);
   }

@@ -84,6 +84,8 @@ export interface TxnHost {
   readonly txn?: TxnConfig | undefined;
   /** The primary is committed before the others (R-TXN-PRIMARY-FIRST). */
   readonly primaryFirst: boolean;
+  /** A statement that was locked with a conflict is repeated with a fresh for-update ts (R-FAIR-FRESH-TS). Only pessimistic plans need it. */
+  readonly repeatsWithFreshTs?: boolean;
   planOf(caller: TxnCaller): TxnPlan;
   /** What to write, given what was read. Nothing: the transaction ends. */
   writesOf(caller: TxnCaller, values: readonly (string | null)[]): readonly TxnWrite[];

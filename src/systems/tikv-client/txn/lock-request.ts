@@ -20,6 +20,7 @@ export function lockRequest(work: TxnWork, { writes }: Item, host: TxnHost, ctx:
     forUpdateTs: must(work.forUpdateTs, 'for-update ts'),
     ttlMs: work.options.lockTtlMs + ageMs(work, ctx),
     isFirstLock: work.locks === 'none',
+    ...(work.isFair && { isFair: true }),
     // The answer must come before the call times out, or the client would take the store for unreachable.
     waitUs: Math.max(0, Math.min(lockWaitLeftUs(work, host, ctx), Math.floor(host.client.rpcTimeoutUs / 2))),
   };

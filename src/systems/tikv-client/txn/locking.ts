@@ -1,6 +1,7 @@
 import { must } from '../../../base/assert.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
+import type { KvPessimisticLockResponse } from '../../tikv/msg.ts';
 import { sendBatches } from './batches.ts';
 import { askTs, renewBudget } from './budget.ts';
 import { armHeartBeat } from './heartbeats.ts';
@@ -12,6 +13,9 @@ import type { TxnWork } from './work.ts';
 /**
  * A statement of a pessimistic transaction locks its keys, and gets their values (client-go: txnkv/transaction/pessimistic.go).
  * It uses the transaction's last ts, as TiDB does for an update by primary key, and takes a fresh one only after a conflict.
+ *
+ * With fair locking, a statement on one key has its lock in spite of a conflict, so repeating it takes no second request (client-go:
+ * txnkv/transaction/txn.go, where it is called aggressive locking).
  */
 
 export function beginLocking(
@@ -23,7 +27,9 @@ export function beginLocking(
   const work = workOf(caller);
   const queue = keys.map((key): TxnWrite => ({ op: 'lock', key, value: null }));
   const mutations = [...work.mutations, ...queue];
-  caller.work = { ...work, phase: 'lock', items: [], queue, mutations, waitsSinceUs: null } satisfies TxnWork;
+  const isFair = keys.length === 1 && must(host.txn, 'settings of transactions').fairLocking;
+  const statement = { items: [], queue, isFair, waitsSinceUs: null };
+  caller.work = { ...work, phase: 'lock', mutations, ...statement } satisfies TxnWork;
   renewBudget(caller, ctx);
   sendBatches(caller, host, ctx);
 }
@@ -32,7 +38,7 @@ export function beginLocking(
 export function onLocked(
   caller: TxnCaller,
   index: number,
-  read: readonly (string | null)[],
+  { values: read, lockTs }: KvPessimisticLockResponse,
   host: TxnHost,
   ctx: ActorContext,
 ): boolean {
@@ -42,15 +48,22 @@ export function onLocked(
   const found = new Map(keys.map((key, i) => [key, read[i] ?? null]));
   const { reads } = host.planOf(caller);
   const values = before.values.map((known, i) => found.get(reads[i] ?? '') ?? known);
-  const work = withItem({ ...before, values, locks: 'pessimistic' }, index, {
+  const mutations =
+    lockTs === undefined
+      ? before.mutations
+      : before.mutations.map((each) => (found.has(each.key) ? { ...each, lockTs } : each));
+  const work = withItem({ ...before, values, mutations, locks: 'pessimistic' }, index, {
     state: 'done',
     obstacle: null,
   });
   caller.work = work;
-  host.tell(caller, { type: 'read', startTs, forUpdateTs, keys, values: read }, ctx);
+  const isRepeated = lockTs !== undefined && lockTs > forUpdateTs && host.repeatsWithFreshTs;
+  const readTs = isRepeated ? lockTs : forUpdateTs;
+  host.tell(caller, { type: 'read', startTs, forUpdateTs: readTs, keys, values: read }, ctx);
   if (before.locks === 'none') armHeartBeat(caller, host, ctx);
-  if (allDone(work)) return true;
-  sendBatches(caller, host, ctx);
+  if (isRepeated) onLockConflict(caller, host, ctx);
+  else if (allDone(work)) return true;
+  else sendBatches(caller, host, ctx);
   return false;
 }
 
@@ -64,8 +77,19 @@ export function onLockConflict(caller: TxnCaller, host: TxnHost, ctx: ActorConte
   askTs(caller, host, ctx);
 }
 
-export function onForUpdateTs(caller: TxnCaller, forUpdateTs: Ts, host: TxnHost, ctx: ActorContext): void {
+/** True when the repeated statement has all its locks already. */
+export function onForUpdateTs(caller: TxnCaller, forUpdateTs: Ts, host: TxnHost, ctx: ActorContext): boolean {
   caller.work = { ...workOf(caller), phase: 'lock', forUpdateTs } satisfies TxnWork;
   renewBudget(caller, ctx);
   sendBatches(caller, host, ctx);
+  return allDone(workOf(caller));
+}
+
+/** Tells the stores which lock each write relies on, where a fair request has taken it. */
+export function withLockTs(writes: readonly TxnWrite[], { mutations }: TxnWork): readonly TxnWrite[] {
+  const lockTsOf = new Map(mutations.map(({ key, lockTs }) => [key, lockTs]));
+  return writes.map((write) => {
+    const lockTs = lockTsOf.get(write.key);
+    return lockTs === undefined ? write : { ...write, lockTs };
+  });
 }

@@ -15,7 +15,7 @@ import { askTs, renewBudget } from './budget.ts';
 import { armHeartBeat, heartBeat, onHeartBeatEnded } from './heartbeats.ts';
 import type { Progress, TxnCaller, TxnHost, TxnWrite } from './host.ts';
 import { lockWaitLeftUs } from './lock-request.ts';
-import { beginLocking, onForUpdateTs, onLockConflict, onLocked } from './locking.ts';
+import { beginLocking, onForUpdateTs, onLockConflict, onLocked, withLockTs } from './locking.ts';
 import { onObstacle, onSecondary, onStatus, onTold } from './obstacles.ts';
 import type { Next } from './obstacles.ts';
 import { ageMs, workOf } from './send.ts';
@@ -40,9 +40,10 @@ export const transaction = {
   onTs(caller: TxnCaller, ts: Ts, host: TxnHost, ctx: ActorContext): void {
     const work = workOf(caller);
     if (work.phase === 'start-ts') start(caller, ts, host, ctx);
-    else if (work.phase === 'for-update-ts') onForUpdateTs(caller, ts, host, ctx);
     else if (work.phase === 'min-commit-ts') prewrite(caller, ts, host, ctx);
     else if (work.phase === 'commit-ts') commit(caller, maxTs(ts, work.minCommitTs), host, ctx);
+    else if (work.phase === 'for-update-ts' && onForUpdateTs(caller, ts, host, ctx))
+      nextStatement(caller, host, ctx);
   },
 
   /** The plan of an idle transaction has grown. */
@@ -59,7 +60,7 @@ export const transaction = {
     switch (response.kind) {
       case 'kv.pessimistic-lock-response':
         if (response.keyError !== null) onLockError(caller, call, response.keyError, host, ctx);
-        else if (onLocked(caller, index, response.values, host, ctx)) nextStatement(caller, host, ctx);
+        else if (onLocked(caller, index, response, host, ctx)) nextStatement(caller, host, ctx);
         return;
       case 'kv.pessimistic-rollback-response':
         if (phase === 'lock' || phase === 'prewrite') follow(caller, index, onTold(caller, index), host, ctx);
@@ -213,7 +214,7 @@ function beginCommit(caller: TxnCaller, writes: readonly TxnWrite[], host: TxnHo
     0,
     sorted.findIndex(({ key }) => key === before.mutations[0]?.key),
   );
-  const mutations = [...sorted.slice(first), ...sorted.slice(0, first)];
+  const mutations = withLockTs([...sorted.slice(first), ...sorted.slice(0, first)], before);
   const bySize = commitOptions(host.planOf(caller), mutations, ctx);
   const { lockTtlMs, keepAlive } = before.forUpdateTs === undefined ? bySize : before.options;
   const options = { ...bySize, lockTtlMs, keepAlive };

@@ -46,6 +46,8 @@ export interface TxnWork {
   readonly forUpdateTs: Ts | undefined;
   /** What it may have left at the stores. */
   readonly locks: 'none' | 'pessimistic' | 'prewritten';
+  /** Its statement locks one key, with fair locking. */
+  readonly isFair: boolean;
   /** Since when its statement has waited for a pessimistic lock (monotonic µs). */
   readonly waitsSinceUs: number | null;
   /** The first is the primary. Until it commits, a pessimistic transaction has the keys of its statements here. */
@@ -81,6 +83,7 @@ export const FRESH: TxnWork = {
   values: [],
   forUpdateTs: undefined,
   locks: 'none',
+  isFair: false,
   waitsSinceUs: null,
   mutations: [],
   queue: [],

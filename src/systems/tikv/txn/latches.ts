@@ -7,8 +7,8 @@ export class Latches {
   /** Encoded key → commands, the owner first. */
   private readonly queues = new Map<string, number[]>();
 
-  /** True when all keys are owned now. */
-  acquire(task: number, keys: readonly string[]): boolean {
+  /** True when all keys are owned now. With `isNext`, it goes right behind the owner; only a command of one key may, or two could deadlock. */
+  acquire(task: number, keys: readonly string[], isNext = false): boolean {
     let owned = true;
     for (const key of keys) {
       const queue = this.queues.get(key);
@@ -16,7 +16,7 @@ export class Latches {
         this.queues.set(key, [task]);
         continue;
       }
-      queue.push(task);
+      queue.splice(isNext ? 1 : queue.length, 0, task);
       owned = false;
     }
     return owned;

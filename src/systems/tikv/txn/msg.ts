@@ -120,6 +120,8 @@ export interface Mutation {
   readonly op: 'put' | 'delete' | 'insert' | 'lock';
   readonly key: string;
   readonly value: string | null;
+  /** Of a key that was locked by a fair request: the for-update ts that its lock must have. */
+  readonly lockTs?: Ts | undefined;
 }
 
 export interface KvPrewrite extends KvRequest {
@@ -161,11 +163,15 @@ export interface KvPessimisticLock extends KvRequest {
   readonly isFirstLock: boolean;
   /** How long it may wait at the store, if the store allows that much. */
   readonly waitUs: number;
+  /** A fair request names one key, and gets its lock even if it has a version above `forUpdateTs` (`WakeUpModeForceLock`). */
+  readonly isFair?: true;
 }
 
 export interface KvPessimisticLockResponse extends KvResponse {
   readonly kind: 'kv.pessimistic-lock-response';
   readonly values: readonly (string | null)[];
+  /** For a fair request: the lock's for-update ts, as of which the value was read. Above the request's own, it reports a conflict. */
+  readonly lockTs?: Ts;
 }
 
 interface KvCleanup extends KvRequest {

@@ -16,6 +16,7 @@ const RULES = {
   maxTsPush: true,
   lockNewest: true,
   lostLock: true,
+  sameLock: true,
 };
 const ROUTE = { bytes: 0, request: 1, call: 1, region: 1, epoch: { confVer: 1, version: 1 } };
 const KEY = 't1_r1';
@@ -151,4 +152,25 @@ test.each([
   const bench = new Bench();
   for (const command of [prewrite(10, 'v', true), ...commands]) bench.do(command);
   expect(bench.captured).toEqual([10]);
+});
+
+function lock(startTs: number, isFair: boolean): KeyCommand {
+  const times = { startTs: ts(startTs), forUpdateTs: ts(startTs), ttlMs: 3_000, waitUs: 0 };
+  const keys = { keys: [KEY], primary: KEY, isFirstLock: true };
+  return { kind: 'kv.pessimistic-lock', ...ROUTE, ...times, ...keys, ...(isFair && { isFair }) };
+}
+
+test('only a fair request locks a newer version, and it reports the conflict each time it is sent', () => {
+  const bench = new Bench();
+  for (const command of [prewrite(10, 'new'), commit(10, 20)]) bench.do(command);
+  expect(bench.error(lock(15, false))).toBe('WriteConflict');
+  const answer = { keyError: null, values: ['new'], lockTs: 20 };
+  expect([bench.do(lock(15, true)), bench.do(lock(15, true))]).toMatchObject([answer, answer]);
+  expect(bench.error(lock(30, true))).toBe('KeyIsLocked');
+});
+
+test('a fair request of a transaction that is rolled back gets no lock', () => {
+  const bench = new Bench();
+  for (const command of [rollback(15), prewrite(16), commit(16, 20)]) bench.do(command);
+  expect(bench.error(lock(15, true))).toBe('PessimisticLockRolledBack');
 });

@@ -38,6 +38,7 @@ export const TXN_RULES = {
   maxTsPush: 'R-TXN-MAX-TS',
   lockNewest: 'R-TXN-LOCK-NEWEST',
   lostLock: 'R-TXN-LOST-LOCK',
+  sameLock: 'R-FAIR-SAME-LOCK',
 };
 
 export type TxnRules = RuleFlags<typeof TXN_RULES>;
@@ -177,6 +178,9 @@ export class Actions {
     const held = this.lockOf(key);
     const own = held?.startTs === startTs ? held : null;
     if (own !== null && own.type !== 'pessimistic') return { lock: own };
+    // The lock that the client knows was lost, and a delayed copy of its request has locked a newer version.
+    if (own !== null && this.rules.sameLock && (mutation.lockTs ?? own.forUpdateTs) !== own.forUpdateTs)
+      return { error: { type: 'PessimisticLockNotFound', key: mutation.key } };
     if (own === null) {
       const outcome = outcomeOf(this.engine, key, startTs);
       // It has committed in one phase, or somebody finished its async commit. A lock that has come since must not make it look failed.

@@ -11,7 +11,8 @@ import type { KeyLock, Result } from './result.ts';
 
 /**
  * Locks all keys of a request or none, and reads them (tikv: src/storage/txn/actions/acquire_pessimistic_lock.rs). With
- * `mustBeNewest` (R-TXN-LOCK-NEWEST), a version above the for-update ts makes the client repeat its statement.
+ * `mustBeNewest` (R-TXN-LOCK-NEWEST), a version above the for-update ts makes the client repeat its statement. A fair request gets its
+ * lock all the same, as of that version; any other is refused.
  */
 export function acquire(
   message: KvPessimisticLock,
@@ -20,49 +21,50 @@ export function acquire(
   mustBeNewest: boolean,
   safePoint: Ts,
 ): Result {
-  const { startTs, forUpdateTs, ttlMs } = message;
+  const { startTs, isFair = false } = message;
   const kind = 'kv.pessimistic-lock-response';
   const refusal = (keyError: KeyError) => answerOnly({ kind, keyError, values: [] });
   if (startTs <= safePoint) return refusal({ type: 'GCTooEarly', safePoint });
-  const lock: Lock = {
-    ...{ type: 'pessimistic', primary: encodeRawKey(message.primary), startTs, forUpdateTs, ttlMs },
-    ...{ minCommitTs: (forUpdateTs + 1) as Ts, shortValue: null, secondaries: null, asyncCommit: false },
-  };
   const acquired: KeyLock[] = [];
   const values: (string | null)[] = [];
+  let lockTs = message.forUpdateTs;
   for (const userKey of message.keys) {
     const key = encodeRawKey(userKey);
     const held = lockOf(key);
     if (held === null) {
-      const error = conflictOf(message, userKey, engine, mustBeNewest);
-      if (error !== null) return refusal(error);
-      acquired.push({ key, lock });
+      const newest = seekWrite(engine, key, TS_MAX);
+      if (mustBeNewest && newest !== null && newest.commitTs > lockTs) {
+        const conflict = { conflictStartTs: newest.write.startTs, conflictCommitTs: newest.commitTs };
+        if (!isFair)
+          return refusal({
+            type: 'WriteConflict',
+            key: userKey,
+            startTs,
+            ...conflict,
+            reason: 'PessimisticRetry',
+          });
+        lockTs = newest.commitTs;
+      }
+      if (newest !== null && outcomeOf(engine, key, startTs).type !== 'none')
+        return refusal({ type: 'PessimisticLockRolledBack', key: userKey });
+      acquired.push({ key, lock: pessimisticLock(message, lockTs) });
     } else if (held.startTs !== startTs) return refusal(keyIsLocked(key, held));
-    values.push(readAt(engine, key, forUpdateTs)?.value ?? null);
+    // The answer to an earlier attempt may have been lost, so its conflict is reported again.
+    else if (isFair) lockTs = held.forUpdateTs ?? lockTs;
+    values.push(readAt(engine, key, lockTs)?.value ?? null);
   }
   return {
-    modifies: acquired.map(({ key }) => ({ cf: 'lock', key, value: encodeLock(lock) })),
+    modifies: acquired.map(({ key, lock }) => ({ cf: 'lock', key, value: encodeLock(lock) })),
     changes: acquired.map(({ key }) => ({ type: 'lock', key, startTs })),
-    body: { kind, keyError: null, values },
+    body: { kind, keyError: null, values, ...(isFair && { lockTs }) },
     memoryLocks: [],
     acquired,
   };
 }
 
-function conflictOf(
-  { startTs, forUpdateTs }: KvPessimisticLock,
-  key: string,
-  engine: KvEngine,
-  mustBeNewest: boolean,
-): KeyError | null {
-  const encoded = encodeRawKey(key);
-  const newest = seekWrite(engine, encoded, TS_MAX);
-  if (newest === null) return null;
-  if (mustBeNewest && newest.commitTs > forUpdateTs) {
-    const conflict = { conflictStartTs: newest.write.startTs, conflictCommitTs: newest.commitTs };
-    return { type: 'WriteConflict', key, startTs, ...conflict, reason: 'PessimisticRetry' };
-  }
-  return outcomeOf(engine, encoded, startTs).type === 'none'
-    ? null
-    : { type: 'PessimisticLockRolledBack', key };
+function pessimisticLock({ primary, startTs, ttlMs }: KvPessimisticLock, forUpdateTs: Ts): Lock {
+  return {
+    ...{ type: 'pessimistic', primary: encodeRawKey(primary), startTs, forUpdateTs, ttlMs },
+    ...{ minCommitTs: (forUpdateTs + 1) as Ts, shortValue: null, secondaries: null, asyncCommit: false },
+  };
 }

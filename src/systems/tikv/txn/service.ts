@@ -23,6 +23,7 @@ import { checkRequest, isFlashback, traceRefused } from './check.ts';
 import { Latches } from './latches.ts';
 import type { KeyError, TxnCommandMessage } from './msg.ts';
 import { TxnReads } from './reads.ts';
+import { lockInfo } from './result.ts';
 import type { ResponseBody, Result } from './result.ts';
 import { Waiters } from './waiters.ts';
 import type { Waiter, WaiterHost } from './waiters.ts';
@@ -115,7 +116,8 @@ export class TxnService implements TxnServer, WaiterHost {
       isAnswered: false,
       memory: [],
     });
-    if (this.latches.acquire(id, keys)) this.begin(id, ctx);
+    const isHeir = waitsUntilUs !== null && message.kind === 'kv.pessimistic-lock' && message.isFair;
+    if (this.latches.acquire(id, keys, isHeir)) this.begin(id, ctx);
   }
 
   runAgain({ from, message, untilUs }: Waiter, ctx: ActorContext): void {
@@ -249,11 +251,16 @@ export class TxnService implements TxnServer, WaiterHost {
       if (result === null) this.refuse(task.from, task.message, error, null, ctx);
       else this.answer(task, result, kept, ctx);
     }
+    const released = result === null || this.waiters.size === 0 ? [] : releasedBy(result);
+    // A fair waiter takes over the latch too, so that no request in the latch's queue gets the lock before it.
+    const freed = released.filter((key) => !this.waiters.handOver(key, ctx));
     // The owners are found before any begins: one that ends at once begins its own successors, which must not begin twice.
     const owners = this.latches
       .release(id, task.keys)
       .filter((next) => this.latches.owns(next, this.tasks.get(next)?.keys ?? []));
-    if (result !== null && this.waiters.size > 0) this.waiters.onReleased(releasedBy(result), ctx);
+    if (freed.length > 0) this.waiters.onReleased(new Set(freed), ctx);
+    if (this.s.options.config.txn.fairLocking && this.waiters.size > 0)
+      for (const { key, lock } of result?.acquired ?? []) this.waiters.onLocked(lockInfo(key, lock), ctx);
     for (const next of owners) this.begin(next, ctx);
   }
 
@@ -273,10 +280,11 @@ export class TxnService implements TxnServer, WaiterHost {
         this.waiters.add({ from, message, lock: body.keyError.lock, untilUs }, ctx);
         return;
       }
-      const { startTs, forUpdateTs } = message;
+      const { startTs } = message;
       // A later leader may have removed a lock before its proposer gets to apply it.
       const granted = s.peers.get(region)?.raft.term === term ? result.acquired : [];
-      for (const { key } of granted ?? [])
+      for (const { key, lock } of granted ?? []) {
+        const { forUpdateTs = message.forUpdateTs } = lock;
         ctx.trace({
           kind: 'txn.locked',
           store: s.storeId,
@@ -285,7 +293,9 @@ export class TxnService implements TxnServer, WaiterHost {
           startTs,
           forUpdateTs,
           kept,
+          ...(forUpdateTs > message.forUpdateTs && { hasConflict: true }),
         });
+      }
     }
     if (body.keyError !== null) traceRefused(s, message, body.keyError.type, ctx);
     const values = body.kind === 'kv.pessimistic-lock-response' ? body.values : [];
@@ -312,10 +322,8 @@ export class TxnService implements TxnServer, WaiterHost {
 type Kept = 'memory' | 'log';
 
 /** The user keys whose locks a command removes. */
-function releasedBy({ modifies }: Result): ReadonlySet<string> {
-  return new Set(
-    modifies.flatMap(({ cf, key, value }) => (cf === 'lock' && value === null ? decodeRawKey(key) : [])),
-  );
+function releasedBy({ modifies }: Result): readonly string[] {
+  return modifies.flatMap(({ cf, key, value }) => (cf === 'lock' && value === null ? decodeRawKey(key) : []));
 }
 
 function countRarePaths(

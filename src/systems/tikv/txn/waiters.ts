@@ -32,7 +32,8 @@ export interface WaiterHost {
 /**
  * Requests that wait for a lock. They hold no latch (tikv: src/storage/lock_manager/lock_waiting_queue.rs).
  *
- *     waiting ─┬─ the lock is released ─▶ runs again: the oldest transaction at once, the others 20 ms later
+ *     waiting ─┬─ the lock is released ─▶ runs again: the oldest transaction at once, the others 20 ms later;
+ *              │                          but all behind a fair request stay, and wait for it
  *              ├─ it closes a cycle ────▶ Deadlock
  *              └─ its time is over ─────▶ KeyIsLocked, and the client checks on the holder
  */
@@ -66,28 +67,54 @@ export class Waiters {
   }
 
   add(waiter: Waiter, ctx: ActorContext): void {
-    const { message, lock, untilUs } = waiter;
-    const { region, request, startTs } = message;
     const id = ++this.lastId;
     this.waiting.set(id, waiter);
-    const about = { store: this.s.storeId, region, request, key: lock.key };
-    ctx.trace({ kind: 'txn.waits', ...about, startTs, holderTs: lock.startTs });
+    this.trace(waiter, ctx);
     const timer: WaiterTimer = { kind: 'txn.wait-over', waiter: id };
-    ctx.setTimer(Math.max(0, untilUs - ctx.monotonicUs()), timer);
+    ctx.setTimer(Math.max(0, waiter.untilUs - ctx.monotonicUs()), timer);
     this.report('kv.detect', waiter, ctx);
   }
 
-  /** The locks of these user keys are gone. */
+  /** The lock of a user key is gone. True if the oldest waiter is a fair request, which then runs again. */
+  handOver(key: string, ctx: ActorContext): boolean {
+    const [oldest] = this.queuedAt(new Set([key]));
+    if (oldest?.[1].message.isFair !== true) return false;
+    this.onTimer({ kind: 'txn.wake', waiter: oldest[0] }, ctx);
+    return true;
+  }
+
+  /** The locks of these user keys are gone, and were not handed over. */
   onReleased(keys: ReadonlySet<string>, ctx: ActorContext): void {
-    const woken = [...this.waiting]
-      .filter(([, { lock }]) => keys.has(lock.key))
-      .sort(([, a], [, b]) => a.message.startTs - b.message.startTs);
     const taken = new Set<string>();
-    for (const [id, { lock }] of woken) {
+    const promised = new Set<string>();
+    for (const [id, { lock, message }] of this.queuedAt(keys)) {
+      if (promised.has(lock.key)) continue;
       const timer: WaiterTimer = { kind: 'txn.wake', waiter: id };
       if (taken.has(lock.key)) ctx.setTimer(WAKE_UP_DELAY_US, timer);
       else this.onTimer(timer, ctx);
       taken.add(lock.key);
+      if (message.isFair) promised.add(lock.key);
+    }
+  }
+
+  /**
+   * A key has a new holder. Its fair waiters are reported to the detector again, because they may now close a cycle; the others are
+   * reported when they next ask (tikv: src/server/lock_manager/waiter_manager.rs, handle_update_wait_for).
+   */
+  onLocked(lock: LockInfo, ctx: ActorContext): void {
+    for (const [id, before] of this.queuedAt(new Set([lock.key]))) {
+      if (!this.waiting.has(id) || before.lock.startTs === lock.startTs) continue;
+      if (before.message.startTs === lock.startTs) {
+        // A repeated request must not wait for its own transaction.
+        this.onTimer({ kind: 'txn.wake', waiter: id }, ctx);
+        continue;
+      }
+      const waiter = { ...before, lock };
+      this.waiting.set(id, waiter);
+      this.trace(waiter, ctx);
+      if (!waiter.message.isFair) continue;
+      this.report('kv.detect-clean-up', before, ctx);
+      this.report('kv.detect', waiter, ctx);
     }
   }
 
@@ -127,6 +154,18 @@ export class Waiters {
 
   onDisconnected(peer: ProcessId): void {
     this.deadlocks.forget(peer);
+  }
+
+  /** The waiters for these user keys, the oldest transaction first. */
+  private queuedAt(keys: ReadonlySet<string>): (readonly [number, Waiter])[] {
+    return [...this.waiting]
+      .filter(([, { lock }]) => keys.has(lock.key))
+      .sort(([, a], [, b]) => a.message.startTs - b.message.startTs);
+  }
+
+  private trace({ message: { region, request, startTs }, lock }: Waiter, ctx: ActorContext): void {
+    const about = { store: this.s.storeId, region, request, key: lock.key };
+    ctx.trace({ kind: 'txn.waits', ...about, startTs, holderTs: lock.startTs });
   }
 
   private report(kind: KvDetect['kind'], { message, lock }: Waiter, ctx: ActorContext): void {

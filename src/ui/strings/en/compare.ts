@@ -27,6 +27,7 @@ export const compareStringsEn = {
     example: {
       off: (rule: string) => `What breaks without ${rule}?`,
       on: (rule: string) => `What changes with ${rule}?`,
+      fairLocking: (isOn: boolean) => `What changes ${isOn ? 'with' : 'without'} fair locking?`,
       slowDisks: (ms: number) => `What if every disk were ${ms} ms slower?`,
     },
     value: { seed: 'Seed', set: 'Setting', do: 'Command' },

@@ -67,7 +67,7 @@ export const RULES_ZH: Readonly<Record<string, string>> = {
     '一个事务对同一张表的所有变更，sink 必须在下游一次提交（transaction-atomicity = table）。',
   'R-CDC-ONE-PC': '一阶段提交不写锁，因此其提交记录必须作为完整的行发送（COMMITTED）。',
   'R-TXN-LOCK-NEWEST':
-    '如果 key 存在比 for-update ts 更新的版本，加悲观锁必须失败（WriteConflict），随后重试该语句。',
+    '如果 key 存在比 for-update ts 更新的版本，加悲观锁的请求必须报告冲突，随后重试该语句。',
   'R-CDC-OLD-VALUE':
     '行的旧值必须按 for-update ts 读取（一阶段提交则读取 commit ts 之前的最新版本），不得按 start ts 读取。',
   'R-TXN-DEADLOCK': '持有锁的事务等锁时必须上报死锁检测器，由检测器拒绝会形成等待环的请求。',
@@ -76,6 +76,9 @@ export const RULES_ZH: Readonly<Record<string, string>> = {
   'R-LOCKS-MERGE': '合并的源 Region 必须在 PrepareMerge 之前通过 Raft 复制内存悲观锁。',
   'R-TXN-LOST-LOCK':
     '如果悲观锁已丢失，且该 key 在 start ts 之后有过写入，prewrite 必须失败（PessimisticLockNotFound）。',
+  'R-FAIR-FRESH-TS': '带着冲突加锁成功的语句，必须用新的 for-update ts 重试。',
+  'R-FAIR-SAME-LOCK':
+    '如果公平锁的 for-update ts 与客户端所知的不同，说明迟到的请求重新加了锁，prewrite 必须失败（PessimisticLockNotFound）。',
   'R-OBSERVE-BEFORE-ACK': '写入必须先送达 CDC endpoint，再向客户端返回成功。',
   'R-FIFO-ENDPOINT': 'CDC endpoint 必须按接收顺序发送行变更和 resolved ts。',
   'R-CHECK-LEADER':

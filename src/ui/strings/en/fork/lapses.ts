@@ -37,6 +37,8 @@ export const stepWithoutRuleStringsEn: Readonly<Record<string, string>> = {
   'R-LOCKS-TRANSFER': 'hands over leadership without replicating its in-memory locks',
   'R-LOCKS-MERGE': 'starts a merge without replicating its in-memory locks',
   'R-TXN-LOST-LOCK': 'accepts a prewrite whose lock is lost, although the key has changed since',
+  'R-FAIR-FRESH-TS': 'keeps its old for-update ts, although the lock came with a newer version',
+  'R-FAIR-SAME-LOCK': 'accepts a prewrite on a lock that a delayed request has taken again',
   'R-SYNCPOINT-KEEP': 'overwrites an existing syncpoint, although newer rows are downstream',
   'R-REDO-FIRST': 'lets its sink write without waiting for the redo log',
   'R-REDO-ALL-SPANS': 'leaves a span that has no capture out of the redo log’s resolved ts',

@@ -36,6 +36,8 @@ export const stepWithoutRuleStringsZh: Readonly<Record<string, string>> = {
   'R-LOCKS-TRANSFER': '转移 leader 之前没有复制内存中的锁',
   'R-LOCKS-MERGE': '开始合并之前没有复制内存中的锁',
   'R-TXN-LOST-LOCK': '接受了锁已丢失的 prewrite，尽管该 key 此后已被修改',
+  'R-FAIR-FRESH-TS': '沿用旧的 for-update ts，尽管加锁时已遇到更新的版本',
+  'R-FAIR-SAME-LOCK': '接受了 prewrite，尽管这把锁是迟到的请求重新加上的',
   'R-SYNCPOINT-KEEP': '覆盖了已有的 syncpoint，尽管下游已有更新的行',
   'R-REDO-FIRST': '让 sink 不等 redo log 就写入',
   'R-REDO-ALL-SPANS': '计算 redo log 的 resolved ts 时漏掉了没有 capture 的 span',

@@ -35,8 +35,8 @@ export const txnLines: LogLinesFor<TxnEvent['kind']> = {
   'txn.prewriting': ({ client, startTs }) => `${client}：事务 ${formatTs(startTs)} 发出 prewrite`,
   'txn.lock-proposed': ({ region, store, key, startTs }) =>
     `Region ${region}：store ${store} 提议为事务 ${formatTs(startTs)} 给 ${key} 加悲观锁`,
-  'txn.locked': ({ region, store, key, startTs, kept }) =>
-    `Region ${region}：store ${store} 为事务 ${formatTs(startTs)} 锁住 ${key}，锁在${kept === 'memory' ? '内存' : '日志'}里`,
+  'txn.locked': ({ region, store, key, startTs, kept, hasConflict }) =>
+    `Region ${region}：store ${store} 为事务 ${formatTs(startTs)} 锁住 ${key}，锁在${kept === 'memory' ? '内存' : '日志'}里${hasConflict ? '，并报告有更新的版本' : ''}`,
   'txn.unlocked': ({ region, store, key, startTs }) =>
     `Region ${region}：store ${store} 移除事务 ${formatTs(startTs)} 在 ${key} 上的悲观锁`,
   'txn.waits': ({ store, key, startTs, holderTs }) =>

@@ -29,6 +29,7 @@ export const compareStringsZh: TranslationOf<typeof english> = {
     example: {
       off: (rule) => `关闭 ${rule} 会出什么问题？`,
       on: (rule) => `开启 ${rule} 会有什么变化？`,
+      fairLocking: (isOn) => `${isOn ? '开启' : '关闭'}公平锁会有什么变化？`,
       slowDisks: (ms) => `如果每块磁盘都慢 ${ms} ms 会怎样？`,
     },
     value: { seed: '随机种子', set: '设置', do: '命令' },

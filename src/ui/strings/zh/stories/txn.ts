@@ -62,6 +62,22 @@ export const TXN_STORIES_ZH = {
       drained: '“east” 已提交，“west” 需要由应用重试。',
     },
   },
+  'txn-fair-queue': {
+    english: '923f6cbc',
+    title: '热点行上的公平队列',
+    shows:
+      '开启公平锁后，锁释放时直接交给最早开始的等待事务，其余事务继续排队。随后八个线程争抢四行。可在“比较”中查看关闭公平锁的结果。',
+    beats: {
+      start: '“holder” 将锁住账户 5，另外两个事务也要这一行。',
+      waits: '“younger” 先发出请求，在 store 上等待。',
+      queue: '“older” 后发出请求。队列按 start ts 排序，因此它排到最前面。',
+      'handed-over': '“holder” 提交，store 把锁交给 “older”，尽管该行已比它的 for-update ts 更新。',
+      repeated: '“older” 已用新的时间戳重试语句，期间一直持有锁。“younger” 现在等待它。',
+      next: '“older” 提交，轮到 “younger”。',
+      crowd: '八个线程开始争抢另外四个账户，在每一行上都这样排队。',
+      drained: '关闭公平锁时，被唤醒的事务必须重新请求，可能被后来者抢先。“比较”可以看到代价。',
+    },
+  },
   'txn-locks-move': {
     english: '181f10da',
     title: '分裂、迁移和合并时保留锁',
