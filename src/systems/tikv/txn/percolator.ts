@@ -178,8 +178,7 @@ export class Actions {
     const held = this.lockOf(key);
     const own = held?.startTs === startTs ? held : null;
     if (own !== null && own.type !== 'pessimistic') return { lock: own };
-    // The lock that the client knows was lost, and a delayed copy of its request has locked a newer version.
-    if (own !== null && this.rules.sameLock && (mutation.lockTs ?? own.forUpdateTs) !== own.forUpdateTs)
+    if (this.isTakenAgain(own, mutation))
       return { error: { type: 'PessimisticLockNotFound', key: mutation.key } };
     if (own === null) {
       const outcome = outcomeOf(this.engine, key, startTs);
@@ -204,6 +203,11 @@ export class Actions {
     }
     const lock = this.prewriteLock(message, mutation, own, maxReadTs);
     return { key, lock, value: mutation.value, wasLocked: own !== null };
+  }
+
+  /** The fair lock that the client knows was lost, and a delayed copy of its request has locked a newer version. */
+  private isTakenAgain(own: Lock | null, { lockTs }: Mutation): boolean {
+    return this.rules.sameLock && own !== null && lockTs !== undefined && lockTs !== own.forUpdateTs;
   }
 
   /** It replaces `own`, the transaction's pessimistic lock, if there is one. */

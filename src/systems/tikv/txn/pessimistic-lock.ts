@@ -32,21 +32,9 @@ export function acquire(
     const key = encodeRawKey(userKey);
     const held = lockOf(key);
     if (held === null) {
-      const newest = seekWrite(engine, key, TS_MAX);
-      if (mustBeNewest && newest !== null && newest.commitTs > lockTs) {
-        const conflict = { conflictStartTs: newest.write.startTs, conflictCommitTs: newest.commitTs };
-        if (!isFair)
-          return refusal({
-            type: 'WriteConflict',
-            key: userKey,
-            startTs,
-            ...conflict,
-            reason: 'PessimisticRetry',
-          });
-        lockTs = newest.commitTs;
-      }
-      if (newest !== null && outcomeOf(engine, key, startTs).type !== 'none')
-        return refusal({ type: 'PessimisticLockRolledBack', key: userKey });
+      const admitted = admit(message, userKey, engine, mustBeNewest);
+      if (typeof admitted !== 'number') return refusal(admitted);
+      lockTs = admitted;
       acquired.push({ key, lock: pessimisticLock(message, lockTs) });
     } else if (held.startTs !== startTs) return refusal(keyIsLocked(key, held));
     // The answer to an earlier attempt may have been lost, so its conflict is reported again.
@@ -60,6 +48,25 @@ export function acquire(
     memoryLocks: [],
     acquired,
   };
+}
+
+/** The for-update ts at which a free key is locked, or why it is not. */
+function admit(
+  { startTs, forUpdateTs, isFair = false }: KvPessimisticLock,
+  key: string,
+  engine: KvEngine,
+  mustBeNewest: boolean,
+): Ts | KeyError {
+  const encoded = encodeRawKey(key);
+  const newest = seekWrite(engine, encoded, TS_MAX);
+  if (newest === null) return forUpdateTs;
+  const hasConflict = mustBeNewest && newest.commitTs > forUpdateTs;
+  if (hasConflict && !isFair) {
+    const conflict = { conflictStartTs: newest.write.startTs, conflictCommitTs: newest.commitTs };
+    return { type: 'WriteConflict', key, startTs, ...conflict, reason: 'PessimisticRetry' };
+  }
+  if (outcomeOf(engine, encoded, startTs).type !== 'none') return { type: 'PessimisticLockRolledBack', key };
+  return hasConflict ? newest.commitTs : forUpdateTs;
 }
 
 function pessimisticLock({ primary, startTs, ttlMs }: KvPessimisticLock, forUpdateTs: Ts): Lock {
