@@ -38,6 +38,29 @@ test('Move leader copies a lock in memory, and a crash wipes one', async ({ page
   await expect(locks(page, /in memory.*store 2/)).toHaveCount(0);
 });
 
+test('a pill is inspected, locks another row and kills its own client', async ({ page }) => {
+  await openAt(page, 'txn-deadlock', '1.8s');
+  const choose = async (name: string) => {
+    await page
+      .getByRole('button', { name: /^Transaction east/ })
+      .first()
+      .click();
+    await page.getByRole('toolbar').getByRole('button', { name }).click();
+  };
+  await choose('Lock a row …');
+  await page.getByLabel('Account', { exact: true }).fill('9');
+  await page.keyboard.press('Enter');
+  await expect(sentence(page)).toContainText('You updated account 9 in “east”');
+  await seek(page, '1.9s');
+  await choose('Kill its client');
+  await expect(sentence(page)).toContainText('You killed client-2');
+  await seek(page, '2.3s');
+  await expect(sentence(page)).toContainText('3 locks have no client');
+  await expect(strip(page).locator('[data-end=abandoned]')).toHaveCount(2);
+  await choose('Inspect');
+  await expect(page.getByText('its client is gone, and its locks stay')).toBeVisible();
+});
+
 test('a held row makes others wait until it is committed, and one undo takes the click back @full', async ({
   page,
 }) => {

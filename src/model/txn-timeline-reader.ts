@@ -13,6 +13,7 @@ export const TXN_TIMELINE_KINDS: readonly TraceKind[] = [
   'txn.read',
   'txn.read-for-update',
   'txn.locked',
+  'txn.unlocked',
   'txn.lock-proposed',
   'txn.heart-beat-proposed',
   'txn.waits',
@@ -98,7 +99,11 @@ interface Draft {
   readonly prewritten: Set<string>;
   /** The transaction's in-memory locks, by key. `region` is null once a split may have moved the lock. */
   readonly inMemory: Map<string, { readonly store: StoreId; region: RegionId | null }>;
+  /** The keys on which the transaction has a pessimistic lock. */
+  readonly locked: Set<string>;
   hasSentPrewrites: boolean;
+  /** When its client died, if that was before any prewrite. */
+  diedAt: SimTime | null;
 }
 
 class Reader {
@@ -128,7 +133,9 @@ class Reader {
         if (draft === undefined) return;
         if ('client' in event) atClient(draft, at, event);
         else atStore(draft, at, event);
-        if (draft.life.end !== null) this.open.delete(draft);
+        followLocksOfDead(draft, at);
+        if (draft.life.end?.is === 'abandoned') this.open.add(draft);
+        else if (draft.life.end !== null) this.open.delete(draft);
       }
     }
   }
@@ -147,8 +154,15 @@ class Reader {
       ...{ steps: [], statements: [], waits: [], heartbeats: [], lost: [], copies: [], changes: [] },
       ...{ firstLockAt: null, hold: null, end: null, passedAt: null },
     };
-    const sets = { keys: new Set<string>(), prewritten: new Set<string>() };
-    const draft: Draft = { life, client, ...sets, inMemory: new Map(), hasSentPrewrites: false };
+    const sets = { keys: new Set<string>(), prewritten: new Set<string>(), locked: new Set<string>() };
+    const draft: Draft = {
+      life,
+      client,
+      ...sets,
+      inMemory: new Map(),
+      hasSentPrewrites: false,
+      diedAt: null,
+    };
     this.drafts.push(draft);
     this.open.add(draft);
     this.byRequest.set(request, draft);
@@ -185,12 +199,14 @@ class Reader {
   }
 
   private onLost(at: SimTime, { store, region }: EventOf<'txn.locks-lost'>): void {
-    for (const { life, inMemory } of this.open) {
+    for (const draft of this.open) {
+      const { life, inMemory, locked } = draft;
       const keys = [...inMemory].flatMap(([key, lock]) =>
         lock.store === store && (lock.region ?? region) === region ? [key] : [],
       );
-      for (const key of keys) inMemory.delete(key);
+      for (const key of keys) for (const held of [inMemory, locked]) held.delete(key);
       life.lost = [...life.lost, ...keys.map((key) => ({ at, key, store, region }))];
+      followLocksOfDead(draft, at);
     }
   }
 }
@@ -257,20 +273,13 @@ function atStore(draft: Draft, at: SimTime, event: TraceEvent): void {
   const { life, keys, prewritten, inMemory } = draft;
   if (event.kind === 'txn.locked') {
     life.firstLockAt ??= at;
+    draft.locked.add(event.key);
     if (event.kept === 'memory') inMemory.set(event.key, { store: event.store, region: event.region });
     return;
   }
-  if (event.kind === 'txn.waits') {
-    // A transaction that waits for a lock asks again after each timeout, which continues the same wait.
-    if (life.waits.at(-1)?.to === null) changeWait(draft, { key: event.key, holderTs: event.holderTs });
-    else
-      life.waits = [
-        ...life.waits,
-        { key: event.key, holderTs: event.holderTs, from: at, to: null, deadlockAt: null },
-      ];
-    return;
-  }
+  if (event.kind === 'txn.waits') return onWaits(draft, at, event);
   if ('key' in event && typeof event.key === 'string') inMemory.delete(event.key);
+  if (event.kind === 'txn.unlocked' || event.kind === 'txn.rollback-proposed') draft.locked.delete(event.key);
   if (event.kind === 'txn.heart-beat-proposed') life.heartbeats = [...life.heartbeats, at];
   if (event.kind === 'txn.prewrite-proposed' && event.op !== 'lock') {
     draft.hasSentPrewrites = true;
@@ -284,6 +293,16 @@ function atStore(draft: Draft, at: SimTime, event: TraceEvent): void {
     resolve(draft, event.key, { is: 'committed', at, protocol: null });
   }
   if (event.kind === 'txn.rollback-proposed') resolve(draft, event.key, { is: 'aborted', at, error: null });
+}
+
+/** A transaction that waits asks again after each timeout, which continues its wait. A new holder begins a new one. */
+function onWaits(draft: Draft, at: SimTime, { key, holderTs }: EventOf<'txn.waits'>): void {
+  const { life } = draft;
+  const last = life.waits.at(-1);
+  // A request may reach the store after its client has died or given up.
+  if (life.end !== null || (last?.to === null && last.key === key && last.holderTs === holderTs)) return;
+  changeWait(draft, { to: at });
+  life.waits = [...life.waits, { key, holderTs, from: at, to: null, deadlockAt: null }];
 }
 
 /** Records that a lock was committed or rolled back. If the client never learned the transaction's result, `end` becomes the result. */
@@ -302,7 +321,20 @@ function abandon(draft: Draft, at: SimTime): void {
   const isOpen = life.mode === 'pessimistic' && !hasSentPrewrites;
   endStep(draft, at, isOpen ? 'idle' : 'prewrite');
   changeWait(draft, { to: at });
-  life.end = isOpen ? { is: 'aborted', at, error: null } : { is: 'unknown', at };
+  life.end = { is: isOpen ? 'abandoned' : 'unknown', at };
+  if (isOpen) draft.diedAt = at;
+  followLocksOfDead(draft, at);
+}
+
+/** A dead client's transaction is rolled back only once its last lock is gone. A request that was still waiting may get it another. */
+function followLocksOfDead(draft: Draft, at: SimTime): void {
+  const { life, locked, diedAt } = draft;
+  if (diedAt === null) return;
+  if (locked.size > 0) life.end = { is: 'abandoned', at: diedAt };
+  else if (life.end?.is === 'abandoned') {
+    endStep(draft, at, 'abandoned');
+    life.end = { is: 'aborted', at, error: null };
+  }
 }
 
 function endStep({ life }: Draft, to: SimTime, is: TxnStepKind, locked?: TxnStep['locked']): void {

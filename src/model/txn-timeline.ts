@@ -87,9 +87,10 @@ export interface LostLock {
 
 export type TxnEnd = { readonly at: SimTime } & (
   | { readonly is: 'committed'; readonly protocol: CommitProtocol | null }
-  /** The transaction was aborted. `error` is null if another client rolled it back, or its own client died first. */
+  /** The transaction was aborted. `error` is null if its own client died first. */
   | { readonly is: 'aborted'; readonly error: ClientFailure | null }
-  | { readonly is: 'unknown' }
+  /** `abandoned`: its client died before any prewrite, so it cannot commit, and its pessimistic locks still stand. */
+  | { readonly is: 'unknown' | 'abandoned' }
 );
 
 /** What one changefeed has written of a transaction. */

@@ -68,6 +68,8 @@ export type ConsoleAnswerSentences = {
   'answer.not-swapped': [value: string | null];
   'answer.txn-begun': [startTs: Ts];
   'answer.txn-updated': [rows: number];
+  /** A transfer has locked its rows, and moved nothing. `balance` is the payer's; null if one of the accounts is not open yet. */
+  'answer.txn-not-moved': [balance: number | null];
   /** The console's answer to a commit. `protocol` is null for a transaction that had nothing to write. */
   'answer.txn-committed': [commitTs: Ts, protocol: CommitProtocol | null];
   'answer.txn-rolled-back': [];
@@ -199,6 +201,8 @@ export const clientWords: TranslationsFor<ClientSentences> = {
     `not swapped: it holds ${value === null ? 'nothing' : JSON.stringify(value)}`,
   'answer.txn-begun': (startTs) => `begun at ${formatTs(startTs)}`,
   'answer.txn-updated': (rows) => `ok, ${counted(rows, 'row')}`,
+  'answer.txn-not-moved': (balance) =>
+    `nothing moved: ${balance === null ? 'an account is not open yet' : `the payer has only ${balance}`}`,
   'answer.txn-committed': (commitTs, protocol) =>
     protocol === null
       ? 'ok, nothing to write'

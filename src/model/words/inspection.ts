@@ -1,7 +1,10 @@
 import type { ClusterName } from '../ids.ts';
 import { serverTraitsOf } from '../servers.ts';
 import type { ProcessKind } from '../servers.ts';
+import type { LockRow, NamedTxnReport } from '../txn.ts';
 import type { SentencesOf } from './statement.ts';
+
+type TxnState = NamedTxnReport['state'] | 'abandoned';
 
 /** The inspector's fixed labels: the names of groups and facts, and values such as "yes". */
 const LABELS = {
@@ -33,6 +36,7 @@ const LABELS = {
   changefeed: 'changefeed',
   checkpoint: 'checkpoint',
   checkpointLag: 'checkpoint lag',
+  client: 'client',
   clockRight: 'right',
   columns: 'columns',
   comesAfter: 'comes after',
@@ -186,6 +190,7 @@ const LABELS = {
   to: 'to',
   toAgree: 'to agree',
   transactionLocks: 'transaction locks',
+  transaction: 'transaction',
   transactions: 'transactions',
   tso: 'TSO',
   unknown: 'outcome unknown',
@@ -199,6 +204,7 @@ const LABELS = {
   votersToCome: 'voters to come',
   votersUntilThen: 'voters until then',
   votes: 'votes',
+  waits: 'waits',
   wallClock: 'wall clock',
   way: 'way',
   workloads: 'workloads',
@@ -234,6 +240,15 @@ export const inspectionWords = {
   'inspect.verbatim': (text: string) => text,
   'inspect.process': (kind: ProcessKind, cluster: ClusterName, health: string) =>
     `${serverTraitsOf(kind).name}, ${serverTraitsOf(kind).apart === true ? 'outside of the TiKV clusters' : `${cluster} cluster`}, ${health}`,
+  'inspect.txn-state': (state: TxnState): string =>
+    state === 'abandoned'
+      ? 'its client is gone, and its locks stay'
+      : state === 'unknown'
+        ? 'outcome unknown'
+        : state,
+  'inspect.txn-lock': (count: number, kind: LockRow['kind'], store: number) =>
+    `${count} ${{ memory: 'in memory', logged: 'in the Raft log', prewritten: 'prewritten' }[kind]}, on store ${store}`,
+  'inspect.txn-wait': (holder: string) => `for ${holder}`,
   'inspect.lane': (waiting: number, held: number) =>
     `${waiting} waiting${held === 0 ? '' : `, ${held} of them held by a fault`}`,
   'inspect.clock-offset': (time: string, isAhead: boolean) => `${time} ${isAhead ? 'ahead' : 'behind'}`,

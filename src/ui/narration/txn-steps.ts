@@ -1,4 +1,5 @@
 import type { Action, ActionOf } from '../../model/command.ts';
+import type { Frame } from '../../model/frame.ts';
 import { say, tell } from '../strings/index.ts';
 import { eventsSinceCommand, expectedProtocolStep, hasHappened } from './command-data.ts';
 import type { CommandNarrationData, TimedEvent, ProtocolStep } from './command-data.ts';
@@ -59,10 +60,27 @@ export function txnProgressText(told: readonly Told[]): string {
   if (first === undefined || last === undefined || last.evidence.frame.transactions === null) return '';
   const { command, evidence } = last;
   if (isStatement(command)) return answerWords(command, evidence);
+  const left = told.some((each) => isClientKill(each.command)) ? locksWithoutClient(evidence.frame) : 0;
+  if (left > 0) return say.txn.fate.left(left);
   return fateOfLocks(
     first.evidence,
     told.some((each) => MOVES_LOCKS.has(each.command.do)),
   );
+}
+
+function isClientKill(action: Action): boolean {
+  return action.do === 'kill' && action.process.startsWith('client-');
+}
+
+/** Counts the locks whose transaction has no client. A lock in the Raft log counts once, however many replicas have it. */
+function locksWithoutClient({ transactions, regions }: Frame): number {
+  const { open = [], locks = [] } = transactions ?? {};
+  const left = locks.filter(
+    ({ startTs, store, region }) =>
+      !open.some((txn) => txn.startTs === startTs) &&
+      regions.find(({ id }) => id === region)?.leader === store,
+  );
+  return left.reduce((sum, { count }) => sum + count, 0);
 }
 
 function isStatement(action: Action): action is Statement {
@@ -76,6 +94,9 @@ function answerWords(action: Statement, evidence: CommandNarrationData): string 
   // Report the first failure, since the statements after a failure are only skipped.
   const { answer, at } = answersTo(action.txn, evidence).find(isFailure) ?? found;
   const us = at - evidence.at;
+  const skipped = answersTo(action.txn, evidence).find((each) => each.answer[0] === 'answer.txn-not-moved');
+  if (skipped !== undefined && skipped.at <= at && !isFailure({ ...found, answer }))
+    return say.story.answer(tell(skipped.answer));
   if (answer[0] === 'answer.txn-committed')
     return words.committed(us, answer[2] && say.txn.protocols[answer[2]]);
   if (answer[0] === 'answer.txn-updated') return words.locked(us, answer[1]);

@@ -6,6 +6,8 @@ import type { OfferedMenuAction, OfferedOneClickAction } from './offer.ts';
 
 /** The most common kinds of action, ordered so that each reverse takes the place of the action that it undoes. */
 export const COMMON_ACTION_KINDS = [
+  'txnCommit',
+  'txnRollback',
   'kill',
   'restart',
   'pause',
@@ -17,8 +19,6 @@ export const COMMON_ACTION_KINDS = [
   'slow-disk',
   'speedUp',
   'heal',
-  'txnCommit',
-  'txnRollback',
 ] as const;
 
 /**

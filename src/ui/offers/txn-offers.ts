@@ -2,7 +2,7 @@ import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
-import { offerOneClickAction } from './offer.ts';
+import { offerFormAction, offerOneClickAction } from './offer.ts';
 import type { OfferedMenuAction } from './offer.ts';
 
 /** Returns the two actions that end a named transaction: commit and roll back. */
@@ -16,8 +16,13 @@ export function txnEndActions(txn: string): { readonly action: Action; readonly 
 export function offeredTxnActions({ transactions }: Frame): readonly OfferedMenuAction[] {
   return (transactions?.open ?? []).flatMap((txn) => {
     const about = [refTo.txn(txn), refTo.txn({ ...txn, name: null })];
-    return txn.name === null
-      ? []
-      : txnEndActions(txn.name).map(({ action, words }) => offerOneClickAction('data', action, words, about));
+    const { name, client } = txn;
+    if (name === null) return [];
+    const update = { do: 'txnUpdate', txn: name } as const;
+    return [
+      ...txnEndActions(name).map(({ action, words }) => offerOneClickAction('data', action, words, about)),
+      offerFormAction('data', update, 'account', say.txn.lockRow(name), about, { ...update, account: 0 }),
+      offerOneClickAction('data', { do: 'kill', process: client }, say.txn.killClient(name, client), about),
+    ];
   });
 }

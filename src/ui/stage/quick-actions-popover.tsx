@@ -8,7 +8,7 @@ import {
   clientActionVerbs,
   runActionButtonVerb,
 } from '../actions/action-button-verbs.ts';
-import { isZoneRef, refTo, regionOfRef } from '../base/refs.ts';
+import { isZoneRef, refTo, regionOfRef, txnOfRef } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { CLIENT_REF } from '../narration/client-verb.ts';
 import { isButtonDisabled, actionButtonLabel } from '../narration/verbs.ts';
@@ -46,10 +46,13 @@ export function QuickActionsPopover({ target, name, spot, onMore, onClose }: Pro
   if (frame === null || judged === null) return null;
   const offers = commonOfferedActions(frame, judged);
   const verbs = verbsAbout(target, store.getState());
-  const splitAt = judged.find((offer) => !isOneClickAction(offer) && offer.action.do === 'splitRegion');
+  const isTxn = txnOfRef(target) !== null;
+  const form = judged.find(
+    (offer) => !isOneClickAction(offer) && offer.action.do === (isTxn ? 'txnUpdate' : 'splitRegion'),
+  );
   // Show a capture's zone here: a phone, and a story's picture, have no other room for it.
   const zone = frame.captures.find(({ process }) => refTo.process(process) === target)?.az;
-  if (offers.length === 0 && splitAt === undefined && !hasDock) return null;
+  if (offers.length === 0 && form === undefined && !hasDock) return null;
   const closing = (act: () => unknown) => () => {
     onClose();
     act();
@@ -82,9 +85,9 @@ export function QuickActionsPopover({ target, name, spot, onMore, onClose }: Pro
               {actionButtonLabel(verb)}
             </button>
           ))}
-          {splitAt !== undefined && (
-            <button type="button" onClick={closing(() => runActionOrOpenForm(page, splitAt))}>
-              {say.inspector.splitAt}
+          {form !== undefined && (
+            <button type="button" onClick={closing(() => runActionOrOpenForm(page, form))}>
+              {isTxn ? say.txn.labels.lockRow : say.inspector.splitAt}
             </button>
           )}
           {offers.map(({ action, label, words }) => (
@@ -94,7 +97,7 @@ export function QuickActionsPopover({ target, name, spot, onMore, onClose }: Pro
               title={words}
               onClick={closing(() => applyClickedAction(controller, action))}
             >
-              {label}
+              {isTxn && action.do === 'kill' ? say.txn.labels.killClient : label}
             </button>
           ))}
           {hasSorter(frame, target) && store.getState().stageView !== 'sorter' && (

@@ -61,7 +61,10 @@ export function txnStepsClientWaitsFor(life: TxnTimeline, open: OpenTxn | undefi
           ...done.slice(extra + 1),
         ];
   const from = steps.at(-1)?.to ?? life.from;
-  if (end !== null) return end.is === 'unknown' ? [...shown, segment('abandoned', from, null)] : shown;
+  if (end !== null)
+    return end.is === 'unknown' || end.is === 'abandoned'
+      ? [...shown, segment('abandoned', from, null)]
+      : shown;
   const phase = STEP_OF_PHASE[open?.phase ?? 'start-ts'];
   const running = waits.at(-1)?.to === null && phase === 'lock' ? 'wait' : phase;
   const isLast = ['prewrite', 'commit-primary', 'rollback'].includes(running);
@@ -87,7 +90,7 @@ export function segmentsAfterCommit(
   { end, hold, passedAt, copies, rows }: TxnTimeline,
   changefeeds: number,
 ): TxnSegment[] {
-  if (end !== null && (end.is === 'aborted' || rows === 0)) return [];
+  if (end !== null && (end.is === 'aborted' || end.is === 'abandoned' || rows === 0)) return [];
   const done = copies.flatMap(({ doneAt }) => doneAt ?? []);
   const isOnePhase = end?.is === 'committed' && hold === null;
   const ends: readonly (readonly [Kind, SimTime | null])[] = [

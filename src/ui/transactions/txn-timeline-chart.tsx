@@ -96,7 +96,7 @@ function copiedAt({ copies }: TxnTimeline): SimTime | null {
 
 function lastMomentOf(life: TxnTimeline, now: SimTime): SimTime {
   const { end, hold, passedAt } = life;
-  if (end === null) return now;
+  if (end === null || end.is === 'abandoned') return now;
   return Math.min(
     now,
     Math.max(end.at, hold === null ? 0 : (hold.to ?? now), copiedAt(life) ?? passedAt ?? 0),
@@ -111,7 +111,7 @@ function phasesOf(life: TxnTimeline, all: readonly TxnTimeline[], now: SimTime):
     phases.push({
       is: 'locks',
       from: firstLockAt,
-      to: hold?.from ?? end?.at ?? now,
+      to: hold?.from ?? (end === null || end.is === 'abandoned' ? now : end.at),
       words: words.locks(rows),
     });
   for (const { from, to, holderTs } of waits) {
@@ -148,7 +148,7 @@ function phasesOf(life: TxnTimeline, all: readonly TxnTimeline[], now: SimTime):
 /** Returns alternative labels for how a transaction ended, from the longest to the shortest; empty while it is open. */
 function endWords({ end }: TxnTimeline): string[] {
   if (end === null) return [];
-  const sign = { committed: '✓', aborted: '✕', unknown: '?' }[end.is];
+  const sign = { committed: '✓', aborted: '✕', unknown: '?', abandoned: '…' }[end.is];
   const error =
     end.is === 'aborted' && end.error !== null && end.error[0] !== 'failure.rolled-back'
       ? [tell(end.error)]

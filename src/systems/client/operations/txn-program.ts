@@ -1,3 +1,5 @@
+import { must } from '../../../base/assert.ts';
+import type { ConsoleAnswer } from '../../../model/words/clients.ts';
 import { encodeJob } from '../../../model/catalogue.ts';
 import type { DdlJob } from '../../../model/catalogue.ts';
 import { encodeRawKey } from '../../../model/key.ts';
@@ -127,22 +129,51 @@ export function mutationsOf(
   }
 }
 
-/** An account that has not been opened is deleted, which changes nothing and releases its lock like any other write. */
-function updatedRows(
+/** Carries a script's updates out on what it has read. `isSkipped`: the last one is a transfer that moved nothing. */
+function applyUpdates(
   { name, updates }: Script,
   reads: readonly string[],
   values: readonly (string | null)[],
-): Mutation[] {
+) {
   const balances = new Map(reads.map((key, i) => [key, balanceOf(values[i] ?? null)]));
   const notes = new Map<string, string>();
+  let isSkipped = false;
   for (const { keys, noteBytes, amount } of updates) {
     const note = paddedValue(name, noteBytes);
     for (const key of keys) notes.set(key, note);
     const [payer = '', payee = ''] = keys;
     const [has = null, gets = null] = [balances.get(payer), balances.get(payee)];
-    if (amount !== undefined && has !== null && gets !== null && has >= amount)
-      balances.set(payer, has - amount).set(payee, gets + amount);
+    isSkipped = amount !== undefined;
+    if (amount === undefined || has === null || gets === null || has < amount) continue;
+    balances.set(payer, has - amount).set(payee, gets + amount);
+    isSkipped = false;
   }
+  return { balances, notes, isSkipped };
+}
+
+/** The answer to a script's last update, which has read its rows. */
+export function answerToUpdate(
+  script: Script,
+  reads: readonly string[],
+  values: readonly (string | null)[],
+): ConsoleAnswer {
+  const { keys, amount } = must(script.updates.at(-1), 'an update');
+  const updated = ['answer.txn-updated', keys.length] as const;
+  if (amount === undefined) return updated;
+  const { balances, isSkipped } = applyUpdates(script, reads, values);
+  const isOpened = keys.every((key) => balances.get(key) !== null);
+  return isSkipped
+    ? ['answer.txn-not-moved', isOpened ? (balances.get(keys[0] ?? '') ?? null) : null]
+    : updated;
+}
+
+/** An account that has not been opened is deleted, which changes nothing and releases its lock like any other write. */
+function updatedRows(
+  script: Script,
+  reads: readonly string[],
+  values: readonly (string | null)[],
+): Mutation[] {
+  const { balances, notes } = applyUpdates(script, reads, values);
   return [...balances].map(([key, balance]) =>
     balance === null
       ? { op: 'delete', key, value: null }

@@ -3,6 +3,7 @@ import { ruleOn } from '../../../model/config.ts';
 import type { ClientConfig, TxnConfig } from '../../../model/config.ts';
 import { readableValue } from '../../../model/table-row.ts';
 import { type Ts, TS_ZERO } from '../../../model/ts.ts';
+import type { ConsoleAnswer } from '../../../model/words/clients.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
 import type { CallSpec } from '../../tikv-client/call.ts';
 import { renewBudget } from '../../tikv-client/txn/budget.ts';
@@ -13,7 +14,7 @@ import { waitsForTs } from '../../tikv-client/txn/work.ts';
 import type { OperationHost, OperationKind } from '../operation.ts';
 import type { Slot } from '../slot.ts';
 import { answerStatement, enqueue, scriptOf, skipStatement, takeStatement } from './named-txn.ts';
-import { mayWrite, mutationsOf } from './txn-program.ts';
+import { answerToUpdate, mayWrite, mutationsOf } from './txn-program.ts';
 import type { Statement, TxnSpec } from './txn-program.ts';
 import { abortReasonOf } from '../../../model/txn.ts';
 
@@ -114,13 +115,12 @@ class WorkloadTxn implements TxnHost {
   /** A named transaction answers its statement and takes the next one, if one is queued. */
   private finishStatement(slot: Slot, startTs: Ts, ctx: ActorContext): void {
     const { host } = this;
-    const rows = scriptOf(slot)?.updates.at(-1)?.keys.length;
-    answerStatement(
-      slot,
-      rows === undefined ? ['answer.txn-begun', startTs] : ['answer.txn-updated', rows],
-      host,
-      ctx,
-    );
+    const script = scriptOf(slot);
+    const answer: ConsoleAnswer =
+      script === null || script.updates.length === 0
+        ? ['answer.txn-begun', startTs]
+        : answerToUpdate(script, specOf(slot).reads, workOf(slot).values);
+    answerStatement(slot, answer, host, ctx);
     ctx.report({ is: 'write-ended', request: slot.request, how: 'acked' });
     if (takeStatement(slot, host, ctx)) transaction.resume(slot, this, ctx);
   }

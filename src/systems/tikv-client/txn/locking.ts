@@ -58,8 +58,7 @@ export function onLocked(
   });
   caller.work = work;
   const isRepeated = lockTs !== undefined && lockTs > forUpdateTs && host.repeatsWithFreshTs;
-  const readTs = isRepeated ? lockTs : forUpdateTs;
-  host.tell(caller, { type: 'read', startTs, forUpdateTs: readTs, keys, values: read }, ctx);
+  if (!isRepeated) host.tell(caller, { type: 'read', startTs, forUpdateTs, keys, values: read }, ctx);
   if (before.locks === 'none') armHeartBeat(caller, host, ctx);
   if (isRepeated) onLockConflict(caller, host, ctx);
   else if (allDone(work)) return true;
@@ -81,8 +80,19 @@ export function onLockConflict(caller: TxnCaller, host: TxnHost, ctx: ActorConte
 export function onForUpdateTs(caller: TxnCaller, forUpdateTs: Ts, host: TxnHost, ctx: ActorContext): boolean {
   caller.work = { ...workOf(caller), phase: 'lock', forUpdateTs } satisfies TxnWork;
   renewBudget(caller, ctx);
-  sendBatches(caller, host, ctx);
-  return allDone(workOf(caller));
+  const { startTs, queue, mutations, values } = workOf(caller);
+  if (queue.length > 0) {
+    sendBatches(caller, host, ctx);
+    return false;
+  }
+  // The value came with the fair lock, and is as of the lock's ts: the lock may have been lost since.
+  const { key, lockTs = forUpdateTs } = must(mutations.at(-1), 'the key of the statement');
+  host.tell(
+    caller,
+    { type: 'read', startTs, forUpdateTs: lockTs, keys: [key], values: values.slice(-1) },
+    ctx,
+  );
+  return true;
 }
 
 /** Tells the stores which lock each write relies on, where a fair request has taken it. */

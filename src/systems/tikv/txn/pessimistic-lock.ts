@@ -52,7 +52,7 @@ export function acquire(
 
 /** The for-update ts at which a free key is locked, or why it is not. */
 function admit(
-  { startTs, forUpdateTs, isFair = false }: KvPessimisticLock,
+  { startTs, forUpdateTs, isFair }: KvPessimisticLock,
   key: string,
   engine: KvEngine,
   mustBeNewest: boolean,

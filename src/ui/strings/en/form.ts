@@ -190,6 +190,7 @@ export const formEn: FormStrings = {
         to: ['Pay to account', 'no transfer'],
         amount: ['Amount', 'no transfer'],
       },
+      'transaction transfer pay lock row deadlock',
     ],
     txnCommit: ['Commit a transaction', { txn }],
     txnRollback: ['Roll back a transaction', { txn }],

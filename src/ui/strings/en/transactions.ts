@@ -22,6 +22,9 @@ export const transactionStringsEn = {
     transfer: (from: number, to: number) => `transfer ${from}→${to}`,
     commit: (txn: string) => `Commit “${txn}”`,
     rollBack: (txn: string) => `Roll “${txn}” back`,
+    lockRow: (txn: string) => `Lock another row in “${txn}” …`,
+    killClient: (txn: string, client: string) => `Kill ${client}, the client of “${txn}”`,
+    labels: { lockRow: 'Lock a row …', killClient: 'Kill its client' },
     waitForEnd: (txn: string) => `Others wait until “${txn}” ends.`,
     why: { noClient: 'no client is up' },
     modes: { optimistic: 'optimistic', pessimistic: 'pessimistic' },
@@ -99,7 +102,7 @@ export const transactionStringsEn = {
       waited: 'The application waited',
       toCome: 'Still to come',
       after: 'Then',
-      ends: { committed: 'committed', aborted: 'rolled back', unknown: 'unknown' },
+      ends: { committed: 'committed', aborted: 'rolled back', unknown: 'unknown', abandoned: 'no client' },
       /** For each step of a transaction, its name and a note on where its time is spent. */
       steps: {
         earlier: ['earlier tries', 'rolled back'],
@@ -154,7 +157,7 @@ export const transactionStringsEn = {
       update: (txn: string, first: number, rows: number) =>
         `updated ${accounts(first, rows)} in ${txnLink(txn)}`,
       transfer: (txn: string, amount: number, from: number, to: number) =>
-        `moved ${amount} from account ${from} to ${to} in ${txnLink(txn)}`,
+        `asked ${txnLink(txn)} to move ${amount} from account ${from} to ${to}`,
       hold: (txn: string, first: number, rows: number) =>
         `opened ${txnLink(txn)} to lock ${accounts(first, rows)}`,
       large: (txn: string, rows: number, size: number) =>
@@ -181,6 +184,10 @@ export const transactionStringsEn = {
       merge: (n: number) => `${inMemory(n)} went through Raft before the merge.`,
       lost: (n: number) => `${inMemory(n)} ${n === 1 ? 'is' : 'are'} lost.`,
       kept: 'No lock was lost.',
+      left: (n: number) =>
+        n === 1
+          ? 'One lock has no client, and stays until somebody meets it after its TTL.'
+          : `${formatCount(n)} locks have no client, and stay until somebody meets them after their TTL.`,
     },
     result: {
       delivered: (txn: string, tookUs: number, laterUs: number) =>

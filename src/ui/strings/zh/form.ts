@@ -177,6 +177,7 @@ export const formZh: FormStrings = {
         to: ['收款账户', '不转账'],
         amount: ['金额', '不转账'],
       },
+      '事务 转账 加锁 死锁',
     ],
     txnCommit: ['提交事务', { txn }],
     txnRollback: ['回滚事务', { txn }],

@@ -17,6 +17,9 @@ export const transactionStringsZh: TranslationOf<typeof english> = {
     transfer: (from, to) => `转账 ${from}→${to}`,
     commit: (txn) => `提交“${txn}”`,
     rollBack: (txn) => `回滚“${txn}”`,
+    lockRow: (txn) => `在“${txn}”中再锁一行 …`,
+    killClient: (txn, client) => `终止“${txn}”的客户端 ${client}`,
+    labels: { lockRow: '再锁一行 …', killClient: '终止其客户端' },
     waitForEnd: (txn) => `其他事务要等到“${txn}”结束。`,
     why: { noClient: '没有运行中的客户端' },
     modes: { optimistic: '乐观事务', pessimistic: '悲观事务' },
@@ -82,7 +85,7 @@ export const transactionStringsZh: TranslationOf<typeof english> = {
       waited: '应用等待了',
       toCome: '尚未发生',
       after: '之后',
-      ends: { committed: '已提交', aborted: '已回滚', unknown: '结果未知' },
+      ends: { committed: '已提交', aborted: '已回滚', unknown: '结果未知', abandoned: '客户端已退出' },
       steps: {
         earlier: ['先前的尝试', '已回滚'],
         'start-ts': ['开始 ts', 'PD'],
@@ -126,7 +129,7 @@ export const transactionStringsZh: TranslationOf<typeof english> = {
       txnCommit: (txn) => `要求${txnLink(txn)}提交`,
       txnRollback: (txn) => `要求${txnLink(txn)}回滚`,
       update: (txn, first, rows) => `在${txnLink(txn)}中更新了${accounts(first, rows)}`,
-      transfer: (txn, amount, from, to) => `在${txnLink(txn)}中从账户 ${from} 向 ${to} 转了 ${amount}`,
+      transfer: (txn, amount, from, to) => `让${txnLink(txn)}从账户 ${from} 向 ${to} 转 ${amount}`,
       hold: (txn, first, rows) => `用${txnLink(txn)}去锁${accounts(first, rows)}`,
       large: (txn, rows, size) =>
         `用${txnLink(txn)}写入 ${formatCount(rows)} 行${size === 0 ? '' : `，共 ${bytes(size)}`}`,
@@ -151,6 +154,7 @@ export const transactionStringsZh: TranslationOf<typeof english> = {
       merge: (n) => `内存中的 ${formatCount(n)} 个锁在合并前写入了 Raft 日志。`,
       lost: (n) => `内存中的 ${formatCount(n)} 个锁丢失了。`,
       kept: '没有锁丢失。',
+      left: (n) => `${formatCount(n)} 个锁失去了客户端，要等 TTL 过期后有事务遇到它们才会清除。`,
     },
     result: {
       delivered: (txn, tookUs, laterUs) =>

@@ -68,6 +68,8 @@ export const clientsZh: TranslationsFor<ClientSentences> = {
   'answer.not-swapped': (value) => `未交换：当前值是 ${value === null ? '空' : JSON.stringify(value)}`,
   'answer.txn-begun': (startTs) => `在 ${formatTs(startTs)} 开始`,
   'answer.txn-updated': (rows) => `成功，${rows} 行`,
+  'answer.txn-not-moved': (balance) =>
+    `没有转账：${balance === null ? '有账户尚未开立' : `付款方只有 ${balance}`}`,
   'answer.txn-committed': (commitTs, protocol) =>
     protocol === null
       ? '成功，无需写入'

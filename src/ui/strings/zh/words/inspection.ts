@@ -31,6 +31,7 @@ const LABELS: Readonly<Record<InspectorLabelId, string>> = {
   changefeed: 'changefeed',
   checkpoint: 'checkpoint',
   checkpointLag: 'checkpoint 延迟',
+  client: '客户端',
   clockRight: '准确',
   columns: '列',
   comesAfter: '前一条日志',
@@ -184,6 +185,7 @@ const LABELS: Readonly<Record<InspectorLabelId, string>> = {
   to: '到',
   toAgree: '须同意',
   transactionLocks: '事务锁',
+  transaction: '事务',
   transactions: '事务',
   tso: 'TSO',
   unknown: '结果未知',
@@ -197,6 +199,7 @@ const LABELS: Readonly<Record<InspectorLabelId, string>> = {
   votersToCome: '变更后的 voter',
   votersUntilThen: '变更前的 voter',
   votes: '投票',
+  waits: '等待',
   wallClock: '系统时钟',
   way: '传输',
   workloads: '负载',
@@ -243,6 +246,17 @@ export const inspectionZh: typeof inspectionWords = {
     const inside = cluster === 'upstream' ? '上游集群' : '下游集群';
     return `${SERVERS[kind]}，${serverTraitsOf(kind).apart === true ? '在 TiKV 集群之外' : inside}，${health}`;
   },
+  'inspect.txn-state': (state) =>
+    ({
+      open: '进行中',
+      committed: '已提交',
+      aborted: '已回滚',
+      unknown: '结果未知',
+      abandoned: '客户端已退出，锁仍在',
+    })[state],
+  'inspect.txn-lock': (count, kind, store) =>
+    `${count} 个${{ memory: '在内存中', logged: '在 Raft 日志中', prewritten: '已 prewrite' }[kind]}，位于 store ${store}`,
+  'inspect.txn-wait': (holder) => `等待 ${holder}`,
   'inspect.lane': (waiting, held) => `${waiting} 个等待${held === 0 ? '' : `，其中 ${held} 个被故障阻塞`}`,
   'inspect.clock-offset': (time, isAhead) => `${isAhead ? '快' : '慢'} ${time}`,
   'inspect.part-of': (part, all) => `${part} 个，共 ${all} 个`,
