@@ -1,8 +1,8 @@
-import type { Inspection } from '../../model/inspection.ts';
+import type { Inspection, OfferedAction } from '../../model/inspection.ts';
 import { formatTs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { txnHasId } from '../../model/txn-timeline.ts';
-import type { NamedTxnReport } from '../../model/txn.ts';
+import type { NamedTxnReport, OpenTxn } from '../../model/txn.ts';
 import type { Run } from '../run/run.ts';
 import { transactionsForFrame } from '../servers/transactions.ts';
 import { inspectorFact, inspectorLabel, untranslatedText } from './inspection.ts';
@@ -21,10 +21,9 @@ export function inspectTxn(id: string, named: readonly NamedTxnReport[], run: Ru
   const state = ['inspect.txn-state', isAbandoned ? 'abandoned' : (known?.state ?? 'open')] as const;
   const titleOf = (ts: Ts): string => named.find((each) => each.startTs === ts)?.id ?? formatTs(ts);
   const commitTs = known?.commitTs ?? null;
-  const name = own?.name ?? null;
   return {
     ref: `txn:${id}`,
-    title: `Transaction ${known?.id ?? formatTs(startTs)}`,
+    title: `Transaction ${titleOf(startTs)}`,
     subtitle: state,
     facts: [
       inspectorFact('transaction', 'client', own?.client ?? inspectorLabel('none')),
@@ -45,12 +44,15 @@ export function inspectTxn(id: string, named: readonly NamedTxnReport[], run: Ru
         ),
     ],
     log: null,
-    actions:
-      name === null
-        ? []
-        : [
-            buildOfferedAction(`commit ${name}`, { do: 'txnCommit', txn: name }, run),
-            buildOfferedAction(`roll ${name} back`, { do: 'txnRollback', txn: name }, run),
-          ],
+    actions: endActions(own, run),
   };
+}
+
+function endActions(open: OpenTxn | undefined, run: Run): OfferedAction[] {
+  const txn = open?.name ?? null;
+  if (txn === null) return [];
+  return [
+    buildOfferedAction(`commit ${txn}`, { do: 'txnCommit', txn }, run),
+    buildOfferedAction(`roll ${txn} back`, { do: 'txnRollback', txn }, run),
+  ];
 }

@@ -1,10 +1,16 @@
 import type { ClusterName } from '../ids.ts';
 import { serverTraitsOf } from '../servers.ts';
 import type { ProcessKind } from '../servers.ts';
-import type { LockRow, NamedTxnReport } from '../txn.ts';
+import type { LockRow } from '../txn.ts';
 import type { SentencesOf } from './statement.ts';
 
-type TxnState = NamedTxnReport['state'] | 'abandoned';
+const TXN_STATES = {
+  open: 'open',
+  committed: 'committed',
+  aborted: 'rolled back',
+  unknown: 'outcome unknown',
+  abandoned: 'its client is gone, and its locks stay',
+};
 
 /** The inspector's fixed labels: the names of groups and facts, and values such as "yes". */
 const LABELS = {
@@ -240,12 +246,7 @@ export const inspectionWords = {
   'inspect.verbatim': (text: string) => text,
   'inspect.process': (kind: ProcessKind, cluster: ClusterName, health: string) =>
     `${serverTraitsOf(kind).name}, ${serverTraitsOf(kind).apart === true ? 'outside of the TiKV clusters' : `${cluster} cluster`}, ${health}`,
-  'inspect.txn-state': (state: TxnState): string =>
-    state === 'abandoned'
-      ? 'its client is gone, and its locks stay'
-      : state === 'unknown'
-        ? 'outcome unknown'
-        : state,
+  'inspect.txn-state': (state: keyof typeof TXN_STATES) => TXN_STATES[state],
   'inspect.txn-lock': (count: number, kind: LockRow['kind'], store: number) =>
     `${count} ${{ memory: 'in memory', logged: 'in the Raft log', prewritten: 'prewritten' }[kind]}, on store ${store}`,
   'inspect.txn-wait': (holder: string) => `for ${holder}`,

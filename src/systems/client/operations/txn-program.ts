@@ -1,11 +1,10 @@
 import { must } from '../../../base/assert.ts';
-import type { ConsoleAnswer } from '../../../model/words/clients.ts';
 import { encodeJob } from '../../../model/catalogue.ts';
 import type { DdlJob } from '../../../model/catalogue.ts';
 import { encodeRawKey } from '../../../model/key.ts';
 import { ACCOUNTS_TABLE, decodeRow, encodeRow, isEncodedRow } from '../../../model/table-row.ts';
 import { paddedValue } from '../../../model/value.ts';
-import type { TxnPurpose } from '../../../model/words/clients.ts';
+import type { ConsoleAnswer, TxnPurpose } from '../../../model/words/clients.ts';
 import type { Mutation } from '../../tikv/msg.ts';
 import type { TxnPlan } from '../../tikv-client/txn/host.ts';
 import type { OpSpec } from '../slot.ts';
