@@ -125,6 +125,7 @@ const VIEW_PARAMS = [
   'zoom=0.5s-2s',
   'break=R-SORT',
   'vs=--off%20R-SORT',
+  'upto=2s',
   'vary',
   'point=own:5ms',
   'clicks=2-3',
