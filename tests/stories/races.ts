@@ -4,6 +4,7 @@ export const RACES: readonly string[] = [
   'R-CHECK-LEADER',
   'R-CHECK-QUORUM',
   'R-EPOCH-EVENT',
+  'R-FAIR-FRESH-TS',
   'R-FENCE',
   'R-FIFO-ENDPOINT',
   'R-KEEP-OBSERVING',
