@@ -2,7 +2,7 @@ import process from 'node:process';
 import { build } from 'vite';
 import { root } from './sources.mjs';
 
-/** Bundles the headless runner and the package's module into the folder given: one set of plain modules that needs no packages. */
+/** Bundles the headless runner and the package's module into the folder given: one set of plain modules that needs no packages. Only a checkout asks for `--source-maps`. */
 await build({
   configFile: false,
   root,
@@ -14,6 +14,7 @@ await build({
     outDir: process.argv[2] ?? 'dist-cli/main',
     target: 'node20',
     minify: false,
+    sourcemap: process.argv.includes('--source-maps'),
     copyPublicDir: false,
     rolldownOptions: {
       input: {
@@ -22,7 +23,7 @@ await build({
         window: 'src/package/window.ts',
         playwright: 'src/playwright/index.ts',
       },
-      output: { entryFileNames: '[name].js' },
+      output: { entryFileNames: '[name].js', sourcemapExcludeSources: true },
     },
   },
 });

@@ -26,7 +26,7 @@ async function bundle() {
   if (!(await ensureInstalled())) return null;
   const draft = path.join(folder, `draft-${process.pid}`);
   mkdirSync(folder, { recursive: true });
-  const { code, output } = await runNode([path.join(root, 'scripts/build-cli.mjs'), draft], {
+  const { code, output } = await runNode([path.join(root, 'scripts/build-cli.mjs'), draft, '--source-maps'], {
     output: 'quiet',
   });
   if (code !== 0) {
@@ -73,6 +73,7 @@ const made = nodeIsNewEnough() ? await bundle() : null;
 if (made === null) {
   process.exitCode = 1;
 } else {
+  process.setSourceMapsEnabled(true);
   const { main } = await import(pathToFileURL(made).href);
   process.exitCode = await main(process.argv.slice(2));
 }

@@ -12,6 +12,21 @@ export class AssertionError extends Error {
  */
 export class Panic extends AssertionError {}
 
+/** Describes a bug in one line: a failed assertion by its invariant, and any other error with its name. */
+export function describeBug(error: unknown): string {
+  return error instanceof AssertionError ? error.message : String(error);
+}
+
+/** True if `play` throws the same bug as `error`. */
+export function throwsAgain(error: unknown, play: () => void): boolean {
+  try {
+    play();
+    return false;
+  } catch (again) {
+    return describeBug(again) === describeBug(error);
+  }
+}
+
 /** Throws {@link AssertionError} unless `condition` holds. `message` names the invariant. */
 export function assert(condition: unknown, message: string): asserts condition {
   if (!condition) throw new AssertionError(message);

@@ -1,4 +1,4 @@
-import { AssertionError } from '../base/assert.ts';
+import { AssertionError, throwsAgain } from '../base/assert.ts';
 import { DEFAULT_BASE_URL } from '../headless/link-base.ts';
 import { runAddress, writeAddress } from '../scenario/link/address.ts';
 import type { Args } from './args.ts';
@@ -44,7 +44,7 @@ async function dispatch(argv: readonly string[], io: Io, parts: CliDependencies)
     return result.ok ? result.value : bad(io, result.error);
   } catch (error) {
     if (error instanceof OutputError) throw error;
-    return await bug(error, name, args.value, io);
+    return await bug(error, name, args.value, io, parts);
   }
 }
 
@@ -64,16 +64,25 @@ function bad(io: Io, line: string): number {
   return EXIT_BAD_INPUT;
 }
 
-/** Reports a bug in Raftide itself, with its stack trace. If the first argument names a scenario, adds a link to its run. */
-async function bug(error: unknown, name: string, args: Args, io: Io): Promise<number> {
+/** Reports a bug in Raftide itself, with its stack trace. If the scenario of the first argument has the same bug, adds a link to its run. */
+async function bug(
+  error: unknown,
+  name: string,
+  args: Args,
+  io: Io,
+  parts: CliDependencies,
+): Promise<number> {
   const what = error instanceof Error ? (error.stack ?? error.message) : String(error);
   const whose = error instanceof AssertionError ? 'the simulator is wrong here' : 'unexpected failure';
   io.err(`raftide: ${whose} (${name} ${args.positional.join(' ')}): ${what}\n`);
   const source = args.positional[0] === undefined ? null : await loadScenario(args.positional[0], args, io);
-  const link =
-    source !== null && source.ok
-      ? await writeAddress(runAddress(source.value.scenario, source.value.viewpoint))
-      : null;
-  if (link !== null && link.ok) io.err(`reproduce it with: ${DEFAULT_BASE_URL}${link.value}\n`);
+  if (source?.ok !== true) return EXIT_FAILED;
+  const { scenario, viewpoint } = source.value;
+  const play = () => {
+    const built = parts.createEngine(scenario, { history: false });
+    if (built.ok) built.value.advance(scenario.untilUs);
+  };
+  const link = throwsAgain(error, play) ? await writeAddress(runAddress(scenario, viewpoint)) : null;
+  if (link?.ok === true) io.err(`reproduce it with: ${DEFAULT_BASE_URL}${link.value}\n`);
   return EXIT_FAILED;
 }

@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import process from 'node:process';
 import { isMainThread, parentPort, Worker, workerData } from 'node:worker_threads';
 import { must } from '../base/assert.ts';
 import type { HuntThread } from './pool.ts';
@@ -38,7 +39,7 @@ export async function runTasks<T extends Task>(
   let given = 0;
   let wake = (): void => undefined;
   const start = (first: T) => {
-    const worker = new Worker(program, { workerData: MARK });
+    const worker = startThread(program);
     let doing = 0;
     const give = (task: T) => {
       doing = given++;
@@ -82,9 +83,17 @@ export async function runTasks<T extends Task>(
   }
 }
 
+/** A thread inherits Node's flags, but not source maps that the program has switched on. */
+function startThread(program: URL): Worker {
+  return new Worker(program, {
+    workerData: MARK,
+    ...(process.sourceMapsEnabled && { execArgv: ['--enable-source-maps'] }),
+  });
+}
+
 /** Runs one task on a new worker thread, which is then terminated. */
 export async function inFreshThread<T extends Task>(program: URL, task: T): Promise<TaskResult<T>> {
-  const worker = new Worker(program, { workerData: MARK });
+  const worker = startThread(program);
   try {
     return await ask(worker, task);
   } finally {
@@ -94,7 +103,7 @@ export async function inFreshThread<T extends Task>(program: URL, task: T): Prom
 
 /** Starts a worker thread for the pool of a hunt. */
 export function startHuntThread(program: URL): HuntThread {
-  const worker = new Worker(program, { workerData: MARK });
+  const worker = startThread(program);
   return { run: (job) => ask(worker, { kind: 'hunt', job }), close: () => worker.terminate() };
 }
 

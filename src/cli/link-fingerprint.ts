@@ -1,4 +1,3 @@
-import { AssertionError } from '../base/assert.ts';
 import type { SimTime } from '../model/time.ts';
 import { US_PER_S } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
@@ -25,9 +24,8 @@ export function linkFingerprintOf(
     const until = at ?? BEGINNING_US;
     built.value.advance(until, ITEMS_MAX);
     return built.value.print(until);
-  } catch (error) {
+  } catch {
     // If the simulator hits a bug, the link is needed all the more, so go on without a fingerprint.
-    if (error instanceof AssertionError) return null;
-    throw error;
+    return null;
   }
 }

@@ -4,14 +4,15 @@ import { comparedFigure } from '../model/figures.ts';
 
 /**
  * The metrics that `compare` prints without `--all`, each as a pattern for its path in the report and a label, in which `$1` is the id in
- * the path. A third item names an engine measurement to use instead, since a report's latencies omit writes that still wait, and its lag is
- * only sampled.
+ * the path. A third item names an engine measurement to use instead, since a report's latencies omit writes that still wait and mix all
+ * kinds of read, and its lag is only sampled.
  */
 const MAIN: readonly (readonly [path: RegExp, name: string, figure?: FigureId])[] = [
   [/^throughput\.opsPerS$/, 'operations per second'],
   [/^latency\.write\.p50Ms$/, 'write latency p50, ms', 'writeP50Ms'],
   [/^latency\.write\.p99Ms$/, 'write latency p99, ms', 'writeP99Ms'],
-  [/^latency\.read\.p99Ms$/, 'read latency p99, ms'],
+  [/^latency\.read\.p50Ms$/, 'read latency p50, ms', 'readP50Ms'],
+  [/^latency\.read\.p99Ms$/, 'read latency p99, ms', 'readP99Ms'],
   [/^outcome\.service\.withoutServiceMs$/, 'without service, ms'],
   [/^outcome\.service\.failed$/, 'failed writes'],
   [/^latency\.checkpointLag\.maxMs$/, 'worst checkpoint lag, ms', 'worstLagMs'],
@@ -27,8 +28,8 @@ const MAIN: readonly (readonly [path: RegExp, name: string, figure?: FigureId])[
 
 export function mainComparisonFigures(figures: readonly Figure[], [a, b]: readonly FigureValues[]): Figure[] {
   return MAIN.flatMap(([path, name, id]) => {
-    if (id !== undefined && a !== undefined && b !== undefined)
-      return (a[id] ?? b[id]) === null ? [] : comparedFigure(name, a[id], b[id]);
+    if (id !== undefined && a !== undefined && b !== undefined && (a[id] ?? b[id]) !== null)
+      return comparedFigure(name, a[id], b[id]);
     return figures.flatMap((figure) =>
       path.test(figure.name) ? { ...figure, name: figure.name.replace(path, name) } : [],
     );

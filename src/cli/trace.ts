@@ -64,7 +64,9 @@ async function traceCommand(args: Args, io: Io, parts: CliDependencies): Promise
   if (!checks.ok) return checks;
   const source = await loadScenarioWithNemesis(args, io, { checks: checks.value, breaksRule: true });
   if (!source.ok) return source;
+  const unseen = new Set([...(kinds.value ?? [])].filter((kind) => !TRACE_KINDS.includes(kind)));
   if (format === 'perfetto' || format === 'shiviz') {
+    for (const kind of unseen) return noSuchKind(kind);
     if (checks.value !== undefined) return fail(`--checks: does not go with --format ${format}`);
     return picture(format, source.value, kinds.value, io);
   }
@@ -83,6 +85,7 @@ async function traceCommand(args: Args, io: Io, parts: CliDependencies): Promise
     ...how,
     onRecord: (each) => {
       if (kinds.value !== null && !kinds.value.has(each.event.kind)) return;
+      unseen.delete(each.event.kind);
       const line = format === 'jsonl' ? `${traceRecordJson(each)}\n` : textLine(each, parts);
       pending.push(line);
       chars += line.length;
@@ -93,6 +96,7 @@ async function traceCommand(args: Args, io: Io, parts: CliDependencies): Promise
     },
   });
   await flush();
+  if (report.ok && !io.outIsClosed()) for (const kind of unseen) return noSuchKind(kind);
   return report.ok ? ok(report.value.ok ? 0 : 1) : report;
 }
 
@@ -159,9 +163,14 @@ function readKinds(text: string | null): Result<ReadonlySet<string> | null> {
     const matched = TRACE_KINDS.filter((kind) =>
       pattern.endsWith('*') ? kind.startsWith(pattern.slice(0, -1)) : kind === pattern,
     );
-    if (matched.length === 0)
-      return fail(`--kinds: no trace event ${JSON.stringify(pattern)}${didYouMean(pattern, TRACE_KINDS)}`);
-    for (const kind of matched) kinds.add(kind);
+    // An event that is being tried out is not listed yet, so a name of its form is refused only if it never comes.
+    const mayBeNew = /^[a-z]+\.[a-z-]+$/.test(pattern) && didYouMean(pattern, TRACE_KINDS) === '';
+    if (matched.length === 0 && !mayBeNew) return noSuchKind(pattern);
+    for (const kind of matched.length === 0 ? [pattern] : matched) kinds.add(kind);
   }
   return ok(kinds);
+}
+
+function noSuchKind(pattern: string): Result<never> {
+  return fail(`--kinds: no trace event ${JSON.stringify(pattern)}${didYouMean(pattern, TRACE_KINDS)}`);
 }

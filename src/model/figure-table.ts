@@ -22,6 +22,8 @@ export interface RangeMeasurements {
   readonly crossZoneBytes: number;
   /** The lag of whichever changefeed is furthest behind at each moment. Measuring stops at a disaster. */
   readonly lag: LagStats;
+  /** The latencies of the `reads` workloads; a bank's own reads would outnumber and hide them. Null unless the range is the whole run so far. */
+  readonly reads: QuantileSketch | null;
   /** The number of etcd sessions that captures lost; null without captures. */
   readonly sessionsLost: number | null;
   /** Metrics of materialized views; null without a streaming cluster. `othersWorstUs` covers the views that no command has slowed or failed. */
@@ -84,6 +86,9 @@ export const FIGURES = {
   withoutServiceMs: ms(({ withoutServiceUs }) => withoutServiceUs / US_PER_MS),
   /** The total time during which some write was delayed, whether or not that counted as an outage. */
   waitingMs: ms(({ waitingUs }) => waitingUs / US_PER_MS),
+
+  readP50Ms: fromUs(({ reads }) => reads?.quantile(50)),
+  readP99Ms: fromUs(({ reads }) => reads?.quantile(99)),
 
   lagMs: fromUs(({ lag }) => lag.presentUs),
   medianLagMs: fromUs(({ lag }) => lag.medianUs),

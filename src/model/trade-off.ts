@@ -25,6 +25,8 @@ export const PLOTTED_FIGURES = {
   replicaLagP50Ms: { share: 0.1, least: 0.15, grows: false },
   othersAgeMs: { share: 0.1, least: 500, grows: true },
   logKeptBytes: { share: 0.25, least: 500, grows: true },
+  readP50Ms: { share: 0.1, least: 0.3, grows: false },
+  readP99Ms: { share: 0.25, least: 2, grows: false },
 } as const satisfies Partial<Record<FigureId, object>>;
 
 export type PlottedFigureId = keyof typeof PLOTTED_FIGURES;

@@ -214,6 +214,8 @@ class Client implements EngineClient {
           resolve(value);
         },
         (error: unknown) => {
+          // The page shows only the message, so the console gets the stack.
+          if (worker === this.worker && this.crash === null) console.error(error);
           this.onFailed(worker, error instanceof Error ? error.message : String(error));
           reject(this.crash ?? new EngineCrash(String(error)));
         },

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { Report } from '../../src/model/report.ts';
 import { orThrow } from '../../src/model/arguments.ts';
 import { buildPointFigures } from '../../src/model/trade-off.ts';
 import { vary } from '../../src/package/commands.ts';
@@ -20,7 +21,7 @@ test('the command and the package give the same points, by value and then by lin
     orThrow(await vary('fr-vs-leader', { until: '0.7s', over: ['workload.valueBytes=100,1000'] })).points,
   ).toEqual(points);
   const [head, first] = (await run(`vary ${SMALL} --csv`)).out.split('\n');
-  expect(head).toMatch(/^value,line,status,opsPerS,.*,logKeptBytes,why,link$/);
+  expect(head).toMatch(/^value,line,status,opsPerS,.*,readP99Ms,why,link$/);
   expect(first).toContain(`,,${points[0]?.figures.crossZoneBytes},`);
 });
 
@@ -185,4 +186,15 @@ test('a curve over an ignored parameter says so, and does not blame the seed', a
   expect(err.match(/not modelled, and so ignored: workers/g)).toHaveLength(1);
   expect(out).toMatch(/on one seed\nThe simulated sink ignores workers/);
   expect((await over('worker-count')).out).not.toContain('ignores');
+});
+
+test('a scenario with readers plots their latency by default, without the reads of its bank', async () => {
+  const line = 'reads-follower-waits';
+  const { reads, latency } = JSON.parse((await run(`run ${line} --json`)).out) as Report;
+  const [own] = await pointsOf(`${line} --over seed=1,2`);
+  const medians = (reads ?? []).map((reader) => reader.latency?.p50Ms ?? 0);
+  expect(own?.figures.readP50Ms).toBeGreaterThanOrEqual(Math.min(...medians));
+  expect(own?.figures.readP50Ms).toBeLessThanOrEqual(Math.max(...medians));
+  expect(own?.figures.readP50Ms).not.toBe(latency.read?.p50Ms);
+  expect((await run(`vary ${line} --over seed=1,2`)).out).toContain('readP50Ms');
 });

@@ -20,6 +20,10 @@ test('a visitor’s own run has a step, also for a rule without a story', async 
 
 test('every guarded rule has its clause in both languages, and concerns name only rules', () => {
   const ids = RULES_GUARDED_BY_CHECKS.map(({ id }) => id).sort();
-  for (const { lapses } of [forkEn, forkZh]) expect(Object.keys(lapses).sort()).toEqual(ids);
+  for (const { lapses } of [forkEn, forkZh])
+    expect(
+      Object.keys(lapses).sort(),
+      'add one clause for each rule to ui/strings/{en,zh}/fork/lapses.ts',
+    ).toEqual(ids);
   expect(ids).toEqual(expect.arrayContaining(Object.keys(EVENT_KINDS_BY_RULE)));
 });

@@ -1,4 +1,4 @@
-import { AssertionError, must } from '../../base/assert.ts';
+import { describeBug, must } from '../../base/assert.ts';
 import { ok } from '../../base/result.ts';
 import type { RunFailure, HuntJobResult, HuntJob } from '../../hunt/job.ts';
 import { GOAL_MET_CHECK_ID } from '../../hunt/job.ts';
@@ -42,8 +42,7 @@ function playToEnd({ scenario }: HuntJob): HuntJobResult {
   let isCutShort = false;
   try {
     engine.advance(scenario.untilUs);
-  } catch (error) {
-    if (!(error instanceof AssertionError)) throw error;
+  } catch {
     isCutShort = true;
   }
   const { noticed } = engine.report().outcome.safety;
@@ -153,8 +152,7 @@ function findingOf(engine: Engine, { goal }: HuntJob): RunFailure | null {
     }
     playOut(engine);
   } catch (error) {
-    if (!(error instanceof AssertionError)) throw error;
-    return unstated('assertion', error.message, engine.at);
+    return unstated('assertion', describeBug(error), engine.at);
   }
   const [violation] = engine.violations;
   if (violation === undefined) return null;

@@ -34,8 +34,8 @@ export function replayableFailure(
   if (!built.ok) throw new AssertionError(built.error);
   try {
     built.value.advance(at);
-  } catch (error) {
-    if (!(error instanceof AssertionError)) throw error;
+  } catch {
+    // The failure may be an error in a server or a check, which the fingerprint stops short of.
   }
   return { scenario: kept, print: built.value.print(at), events: built.value.events };
 }

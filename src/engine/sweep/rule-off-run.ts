@@ -1,4 +1,3 @@
-import { AssertionError } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
 import { describeOutcome } from '../../model/describe-outcome.ts';
@@ -39,8 +38,7 @@ export function playUntilViolation(
       engine.advance(at);
       look();
     }
-  } catch (error) {
-    if (!(error instanceof AssertionError)) throw error;
+  } catch {
     look();
     return ok({ violated: [...found, BROKEN], trouble: null });
   }

@@ -1,4 +1,4 @@
-import { AssertionError } from '../../base/assert.ts';
+import { AssertionError, describeBug, throwsAgain } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
 import type { RunResult } from '../../model/outcome.ts';
@@ -29,7 +29,7 @@ import type { SearchBranchPoint, CoverageHit, CoveragePointId } from '../../mode
 
 /** How a trial failed: a violated check, work that never ended, or a bug in the simulator itself. */
 export interface TrialFailure {
-  /** The id of the violated check, such as `not-drained` or `replicas-differ`, or `assertion`. */
+  /** The id of the violated check, such as `not-drained` or `replicas-differ`, or `assertion` for any error in a server or a check. */
   readonly id: string;
   readonly words: string;
   readonly at: SimTime;
@@ -110,7 +110,7 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Seed
   };
 
   let isCutShort = false;
-  const failure = catchingAssertions(engine, () => {
+  const failure = catchingBugs(scenario, judged, engine, () => {
     if (mix !== null) playRandomActions(engine, mix);
     else if (nemesis !== null) isCutShort = !playNemesis(engine, nemesis);
     else if (scenario.stopWhenDrained) isCutShort = !playUntilIdle(engine, scenario.untilUs);
@@ -231,13 +231,24 @@ function scenarioToReplay(
   };
 }
 
-/** Calls `play`, and turns a failed assertion of the simulator into a failure of the trial. */
-function catchingAssertions(engine: Engine, play: () => TrialFailure | null): TrialFailure | null {
+/** Calls `play`, and turns an error in a server or a check into a failure of the trial. An error that no link would reproduce is thrown on. */
+function catchingBugs(
+  scenario: ScenarioDoc,
+  judged: ScenarioDoc,
+  engine: Engine,
+  play: () => TrialFailure | null,
+): TrialFailure | null {
   try {
     return play();
   } catch (error) {
-    if (!(error instanceof AssertionError)) throw error;
-    return { id: 'assertion', words: error.message, at: engine.at };
+    const failure = { id: 'assertion', words: describeBug(error), at: engine.at };
+    const replay = () => {
+      const again = scenarioToReplay(scenario, judged, engine, failure, false);
+      const built = createEngine(again, { history: false });
+      if (built.ok) built.value.advance(again.untilUs);
+    };
+    if (error instanceof AssertionError || throwsAgain(error, replay)) return failure;
+    throw error;
   }
 }
 

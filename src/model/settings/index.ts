@@ -1,3 +1,5 @@
+import type { SystemConfig } from '../config.ts';
+import type { Setting } from './setting.ts';
 import { CAUSAL_TS_SETTINGS } from './causal-ts.ts';
 import { CDC_SETTINGS } from './cdc.ts';
 import { CLIENT_SETTINGS } from './client.ts';
@@ -31,3 +33,13 @@ export const SETTINGS = {
   reads: READ_SETTINGS,
   txn: TXN_SETTINGS,
 };
+
+/** Every setting with its real value, or with its value on fast timers. */
+export function settingValues(which: 'real' | 'watchable'): SystemConfig {
+  const groups = Object.entries(SETTINGS).map(([server, settings]) => {
+    const own = Object.entries<Setting<unknown>>(settings);
+    return [server, Object.fromEntries(own.map(([name, setting]) => [name, setting[which]]))];
+  });
+  // The cast is safe, because `SystemConfig` is derived from the same `SETTINGS`.
+  return Object.fromEntries(groups) as SystemConfig;
+}

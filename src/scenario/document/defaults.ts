@@ -1,27 +1,17 @@
 import type { SystemConfig } from '../../model/config.ts';
-import { SETTINGS } from '../../model/settings/index.ts';
-import type { Setting } from '../../model/settings/setting.ts';
+import { settingValues } from '../../model/settings/index.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ClusterSpec } from './document.ts';
 
 /** The default settings of a document: the values that the real systems ship with. */
-export const DEFAULT_CONFIG: SystemConfig = valuesOf('real');
+export const DEFAULT_CONFIG: SystemConfig = settingValues('real');
 
 /**
  * The settings with fast timers, so that a viewer sees an election in seconds instead of half a minute. Most are ten times faster, which
  * keeps the ratios that the protocols depend on (lease below the shortest election timeout, safe interval as long as the causal cache is
  * ahead). A story that uses them says so.
  */
-export const FAST_TIMERS_CONFIG: SystemConfig = valuesOf('watchable');
-
-function valuesOf(which: 'real' | 'watchable'): SystemConfig {
-  const groups = Object.entries(SETTINGS).map(([server, settings]) => {
-    const own = Object.entries<Setting<unknown>>(settings);
-    return [server, Object.fromEntries(own.map(([name, setting]) => [name, setting[which]]))];
-  });
-  // The cast is safe, because `SystemConfig` is derived from the same `SETTINGS`.
-  return Object.fromEntries(groups) as SystemConfig;
-}
+export const FAST_TIMERS_CONFIG: SystemConfig = settingValues('watchable');
 
 /** The default cluster: three zones with one store each, one Region on all of them, and no captures. */
 export const DEFAULT_CLUSTER: ClusterSpec = {

@@ -1,3 +1,4 @@
+import { hasReadWorkloads } from '../workloads/traits.ts';
 import { must } from '../../base/assert.ts';
 import { fail, ok, type Result } from '../../base/result.ts';
 import { isDeepEqual } from '../../base/deep-equal.ts';
@@ -278,7 +279,7 @@ function streamOf({ cluster: { streaming = [] } }: ScenarioDoc, isGlobal: boolea
 
 /**
  * Returns the two metrics to plot by default. If the last failure stops a capture, they are the worst lag and the write latency. Otherwise
- * they are those of the published design that the scenario is about, or else those that its last failure affects.
+ * they are those of the published design that the scenario is about, or the latency of its readers, or else those that its last failure affects.
  */
 export function defaultPlottedMetrics(scenario: ScenarioDoc): PlottedFigurePair {
   const design = publishedDesignOf(scenario);
@@ -287,6 +288,7 @@ export function defaultPlottedMetrics(scenario: ScenarioDoc): PlottedFigurePair 
   if (design === 'ticdc' || (failure !== undefined && isCaptureFaultOrRepair(failure)))
     return ['worstLagMs', 'writeP50Ms'];
   if (design !== null) return TRADE_OFF_DIALS[PUBLISHED_DESIGNS[design].stories[0]].figures;
+  if (hasReadWorkloads(scenario)) return ['readP50Ms', 'readP99Ms'];
   return [failure === undefined ? 'writeP50Ms' : 'withoutServiceMs', second];
 }
 

@@ -12,6 +12,7 @@ import type { RawGet, RawWrite, RegionError } from '../tikv/msg.ts';
 import { ClientActor } from '../client/actor.ts';
 import { keyOf, valueOf } from '../client/keys.ts';
 import type { WorkloadSpec } from '../client/workloads/index.ts';
+import { configWith } from './config.ts';
 import { PD_QUIET } from './quiet.ts';
 
 const NET = {
@@ -27,7 +28,7 @@ const NET = {
   backlogMessages: 8_192,
 };
 const DISK = { fsyncUs: 500, fsyncJitterUs: 200, bytesPerS: 200_000_000 };
-const CONFIG = {
+const CONFIG = configWith({
   client: { rpcTimeoutUs: 2_000_000, backoffBaseUs: 2_000, backoffCapUs: 500_000, backoffRate: 1 },
   pd: {
     leaderLeaseUs: 5_000_000,
@@ -36,7 +37,7 @@ const CONFIG = {
     operatorTimeoutUs: 60_000_000,
     ...PD_QUIET,
   },
-};
+});
 const PEERS: Peer[] = [1, 2].map((store) => ({ id: store, storeId: store, role: 'voter' }));
 const REGIONS: Region[] = ['', 'f', 'm', 't'].map((start, i, all) => ({
   id: i + 1,

@@ -1,6 +1,7 @@
 import type { PdConfig } from '../../model/config.ts';
 import type { Message } from '../../sim/actor.ts';
 import { PdActor } from '../pd/actor.ts';
+import { configWith } from './config.ts';
 import { FakeContext } from './fake-context.ts';
 import { PD_QUIET } from './quiet.ts';
 
@@ -22,7 +23,7 @@ export class PdBench {
     this.pd = new PdActor({
       process: 'pd-1',
       cluster: 'upstream',
-      config: { pd: { ...PD_QUIET, ...PD_TIMES, ...settings } },
+      config: configWith({ pd: { ...PD_QUIET, ...PD_TIMES, ...settings } }),
       rules: { off: [] },
       firstRegionId: 10,
       firstPeerId: 100,

@@ -1,48 +1,38 @@
 import type { PdConfig, StoreConfig } from '../../model/config.ts';
 
 /** Settings for tests that do not want PD to move anything by itself. Limits are what PD ships with. */
-export const PD_QUIET: Omit<PdConfig, 'tsoUpdateUs' | 'tsoWindowMs' | 'operatorTimeoutUs' | 'leaderLeaseUs'> =
-  {
-    schedulers: ['joint-state-checker'],
-    etcdTickUs: 500_000,
-    etcdElectionUs: 3_000_000,
-    patrolUs: 100_000,
-    scheduleIntervalUs: 100_000,
-    leaderScheduleLimit: 4,
-    regionScheduleLimit: 2_048,
-    replicaScheduleLimit: 64,
-    mergeScheduleLimit: 8,
-    hotRegionScheduleLimit: 4,
-    tolerantSizeRatio: 0,
-    regionScoreFormula: 'v2',
-    lowSpacePermille: 800,
-    highSpacePermille: 700,
-    fewReplicas: 100,
-    slowStoreRecoveryUs: 9_000_000,
-    storeLimitPerMinute: 150,
-    storeDisconnectedUs: 2_000_000,
-    maxStoreDownUs: 5_000_000,
-    maxMergeRegionBytes: 1 << 20,
-    maxMergeRegionKeys: 10_000,
-    splitMergeIntervalUs: 1_000_000,
-    crossTableMerge: true,
-    maxReplicas: 0,
-    hotRegionOpsPerS: 100,
-    gcLifeTimeUs: 600_000_000,
-    gcRunIntervalUs: 600_000_000,
-  };
+export const PD_QUIET = {
+  schedulers: ['joint-state-checker'],
+  etcdTickUs: 500_000,
+  etcdElectionUs: 3_000_000,
+  patrolUs: 100_000,
+  scheduleIntervalUs: 100_000,
+  leaderScheduleLimit: 4,
+  regionScheduleLimit: 2_048,
+  replicaScheduleLimit: 64,
+  mergeScheduleLimit: 8,
+  hotRegionScheduleLimit: 4,
+  tolerantSizeRatio: 0,
+  regionScoreFormula: 'v2',
+  lowSpacePermille: 800,
+  highSpacePermille: 700,
+  fewReplicas: 100,
+  slowStoreRecoveryUs: 9_000_000,
+  storeLimitPerMinute: 150,
+  storeDisconnectedUs: 2_000_000,
+  maxStoreDownUs: 5_000_000,
+  maxMergeRegionBytes: 1 << 20,
+  maxMergeRegionKeys: 10_000,
+  splitMergeIntervalUs: 1_000_000,
+  crossTableMerge: true,
+  maxReplicas: 0,
+  hotRegionOpsPerS: 100,
+  gcLifeTimeUs: 600_000_000,
+  gcRunIntervalUs: 600_000_000,
+} satisfies Partial<PdConfig>;
 
 /** What a store does on its own only after a long time, or under a load that tests do not have. */
-export const STORE_QUIET: Pick<
-  StoreConfig,
-  | 'peerStaleCheckUs'
-  | 'abnormalLeaderMissingUs'
-  | 'maxLeaderMissingUs'
-  | 'snapshotBytesPerS'
-  | 'loadSplitQps'
-  | 'loadSplitWindowUs'
-  | 'slowWriteUs'
-> = {
+export const STORE_QUIET = {
   peerStaleCheckUs: 1_000_000,
   abnormalLeaderMissingUs: 60_000_000,
   maxLeaderMissingUs: 120_000_000,
@@ -50,4 +40,4 @@ export const STORE_QUIET: Pick<
   loadSplitQps: 1_000_000,
   loadSplitWindowUs: 100_000,
   slowWriteUs: 100_000,
-};
+} satisfies Partial<StoreConfig>;

@@ -139,8 +139,9 @@ export async function loadLanguage(language: Language): Promise<void> {
     ]);
     Object.assign(say, zh);
     catalogues = translationsZh;
-    vocabulary = engineZh;
-    lines = eventLogLinesZh;
+    // A text that is being tried out has only its English.
+    vocabulary = { ...engineEn, ...engineZh };
+    lines = { ...eventLogLinesEn, ...eventLogLinesZh };
   }
   if (typeof document !== 'undefined') document.documentElement.lang = language === 'zh' ? 'zh-Hans' : 'en';
 }

@@ -12,6 +12,13 @@ export type LogLinesFor<K extends TraceKind> = { readonly [E in K]: (event: Form
 /** The event as a line of the log in one language. */
 export function formatLogLine(event: TraceEvent, lines: LogLinesFor<TraceKind>, words: MessageTexts): string {
   // The cast is safe, because each formatter is written for the events of its kind.
-  const line = lines[event.kind] as (event: FormattedEvent) => string;
-  return line(formatEventFields(event, words));
+  const line = lines[event.kind] as ((event: FormattedEvent) => string) | undefined;
+  return (line ?? plainLine)(formatEventFields(event, words));
+}
+
+/** The line of an event that is being tried out, and has none yet. */
+function plainLine({ kind, ...fields }: FormattedEvent): string {
+  return [kind, ...Object.entries(fields).map(([name, value]) => `${name}=${JSON.stringify(value)}`)].join(
+    ' ',
+  );
 }

@@ -56,7 +56,8 @@ export function describeFailureFork(fork: ForkExplanation, both: BrokenRuleResul
     const text = parts.map(sentence).join(' ');
     const lane = processLaneName(who);
     const subject = text.startsWith(lane) && parts.length === 1 ? forkStrings().it : `${who} `;
-    return { ...card, lane, text, lapse: card.isStep ? sentence(subject + forkStrings().lapses[rule]) : '' };
+    const lapse = forkStrings().lapses[rule] ?? forkStrings().plainLapse(rule);
+    return { ...card, lane, text, lapse: card.isStep ? sentence(subject + lapse) : '' };
   };
   const cards = fork.cards.map(tellCard);
   const tellHarm = ({ says }: TimedViolation) =>

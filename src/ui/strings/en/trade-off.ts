@@ -81,6 +81,8 @@ export const tradeOffStringsEn = {
       opsPerS: 'Throughput per second',
       writeP50Ms: 'Median write latency',
       writeP99Ms: 'Write latency (p99)',
+      readP50Ms: 'Median read latency',
+      readP99Ms: 'Read latency (p99)',
       withoutServiceMs: 'Time without service',
       medianLagMs: 'Median lag',
       worstLagMs: 'Worst lag',

@@ -28,7 +28,7 @@ export const translationsZh: Translations = {
   keywords: KEYWORDS_ZH,
   story(id, text) {
     const scenario = libraryDoc(id);
-    if (scenario === null || !isStoryId(id)) return LESSONS_ZH.get(text);
+    if (scenario === null || !isStoryId(id) || !(id in STORIES_ZH)) return LESSONS_ZH.get(text);
     const zh = STORIES_ZH[id];
     if (text === scenario.title) return zh.title;
     if (text === scenario.shows) return zh.shows;

@@ -32,6 +32,8 @@ export const forkEn = {
   sentBy: (by: string) => `${by} sent it`,
   applied: (moment: string) => `it takes effect at ${moment}`,
   it: 'it ',
+  /** What a process does without a rule that has no clause in `lapses` yet. */
+  plainLapse: (rule: string) => `skips ${rule}`,
   slow: (duration: string) => `delayed by ${duration}`,
   via: (process: string) => `via ${process}`,
   messages: { resolved: 'resolved ts', reply: 'reply', other: 'message' },

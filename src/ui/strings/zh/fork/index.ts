@@ -32,6 +32,7 @@ export const forkZh: ForkStrings = {
   sentBy: (by) => `它由 ${by} 发出`,
   applied: (moment) => `它在 ${moment} 生效`,
   it: '它',
+  plainLapse: (rule) => `跳过了 ${rule}`,
   slow: (duration) => `延迟 ${duration}`,
   via: (process) => `经由 ${process}`,
   messages: { resolved: 'resolved ts', reply: '应答', other: '消息' },

@@ -80,6 +80,8 @@ export const tradeOffStringsZh: TranslationOf<typeof english> = {
       opsPerS: '每秒操作数',
       writeP50Ms: '写入延迟中位数',
       writeP99Ms: '写入延迟 p99',
+      readP50Ms: '读取延迟中位数',
+      readP99Ms: '读取延迟 p99',
       withoutServiceMs: '服务中断时长',
       medianLagMs: '同步延迟中位数',
       worstLagMs: '最大同步延迟',
