@@ -69,7 +69,7 @@ test.each([
   { timeout: TIMEOUT_MS },
   (_, plant) => {
     const { folder, place } = planted(plant);
-    for (const search of ['sweep txn-deadlock --nemesis --seeds 0..11 --shrink', 'hunt txn-deadlock']) {
+    for (const search of ['sweep txn-deadlock --nemesis --seeds 0..11', 'hunt txn-deadlock']) {
       const { stdout, stderr, status } = run(folder, `raftide ${search} --jobs 2`);
       expect([status, stderr.includes('unexpected failure')], stderr).toEqual([1, false]);
       expect(stdout).toContain('TypeError');

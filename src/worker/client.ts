@@ -215,7 +215,7 @@ class Client implements EngineClient {
         },
         (error: unknown) => {
           // The page shows only the message, so the console gets the stack.
-          if (worker === this.worker && this.crash === null) console.error(error);
+          if (worker === this.worker && this.crash === null) globalThis.reportError?.(error);
           this.onFailed(worker, error instanceof Error ? error.message : String(error));
           reject(this.crash ?? new EngineCrash(String(error)));
         },
