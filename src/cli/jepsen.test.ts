@@ -198,11 +198,11 @@ describe('transactions', () => {
     expect((await cli(words, { files, real: true })).err).toBe('');
   });
 
-  test('a sink for tables owes no lists', async () => {
+  test('a sink for tables cannot carry the lists, which is a violation', async () => {
     const both = ['append', 'bank'].map((kind) => ({ kind, id: kind, endAtUs: '0.6s' }));
     const words = ['run', 'sql-sink', '--until', '2s', '--set', `workload=${JSON.stringify(both)}`];
     expect((await cli(words, { real: true })).out).toMatch(
-      /changefeed cf-1 dropped \d+ changes.*\ndegraded: .* data was lost \(see above\)/s,
+      /the sink’s format carries only tables.*\nNOT ok: target-contents violated/s,
     );
   });
 

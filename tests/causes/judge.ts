@@ -129,8 +129,15 @@ function misprinted(frame: Frame): string[] {
   const causes = currentWaitsOf(frame.outcome).map(({ cause }) => cause);
   const sentence = stripMarkup(describeCurrentWait(frame) ?? '');
   if (causes.length === 0) return sentence === '' ? [] : [`nothing waits, but: ${sentence}`];
+  // Waits with different roots and the same end are told as one.
+  const isJoined = causes.some(
+    ({ says, end }) =>
+      end !== 'step' &&
+      causes.some((other) => other.end === end && String(other.says) !== String(says)) &&
+      sentence.includes(` ${describeCause([`end.${end}`], frame)}.`),
+  );
   const isWhole =
-    causes.some(({ says }) => sentence.endsWith(` ${describeCause(says, frame)}.`)) &&
+    (isJoined || causes.some(({ says }) => sentence.includes(` ${describeCause(says, frame)}.`))) &&
     !/undefined|(cause|end|via)\.\w/.test(sentence);
   // The steps of a recovery pass too quickly to be read. A harm must be told.
   const isRightlySilent = sentence === '' && !causes.some(isBlame);

@@ -47,8 +47,10 @@ test('the README and the docs count the predictions that agreed with the real cl
   const found = (file: string, pattern: RegExp) =>
     [...read(file).matchAll(pattern)].map(({ groups }) => groups);
   const validation = '../../docs/validation.md';
-  expect(found('../../README.md', /(?<agreed>\d+) of (?<all>\d+) figures/g)).toEqual(counts);
-  expect(found(validation, /predicted (?<all>\d+) figures\D+(?<agreed>\d+) agreed/g)).toEqual(counts);
+  const stated = found(validation, /predicted (?<all>\d+) figures\D+(?<agreed>\d+) agreed/g);
+  // The third count is of transactions, whose figures the project does not hold.
+  expect(stated.slice(0, 2)).toEqual(counts);
+  expect(found('../../README.md', /\[(?<agreed>\d+) of (?<all>\d+)/g)).toEqual(stated);
   expect(found(validation, /Another (?<rows>\d+) rows/g)).toEqual(
     [FIGURES, CUTS].map((figures) => ({
       rows: String(figures.filter(({ type }) => type === 'info').length),

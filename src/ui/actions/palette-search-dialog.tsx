@@ -1,5 +1,5 @@
 import { Command } from 'cmdk';
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { Action } from '../../model/command.ts';
 import { localizedStorySearch } from '../base/story-search.ts';
@@ -30,10 +30,11 @@ interface Props {
 export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: Props) {
   const { store } = usePage();
   const [text, setText] = useState('');
-  useEffect(() => {
-    setText(store.getState().typedAhead);
-    return () => store.setState({ typedAhead: '' });
-  }, [store]);
+  const takeTypedAhead = () => {
+    const { typedAhead } = store.getState();
+    store.setState({ typedAhead: '' });
+    setText((typed) => typed + typedAhead);
+  };
   // Freeze the choices at opening: a list that keeps changing cannot be read.
   const [entries] = useState(() => mergeRepeatedRows(choices));
   const actions = useVerdicts(entries);
@@ -75,6 +76,7 @@ export function PaletteSearchDialog({ choices, placeholder, onTyped, onClose }: 
       <Command.Input
         // The dialog would select the text when it gives the focus, and the next letter would replace what was typed ahead.
         ref={takeFocus}
+        onFocus={takeTypedAhead}
         value={text}
         onValueChange={setText}
         placeholder={placeholder}

@@ -46,7 +46,7 @@ export const election: Oracle = {
 };
 
 export const regions: Oracle = {
-  plays: ['Split 1, Merge 1, Split 1, Split 1, Move a leader 1, Move a leader 1'],
+  plays: ['Split 1, Merge 1, Split 1, Split 1, Move a leader 1, Move a leader 1', 'Split 1, Move a leader 1'],
   claims(trace, figures) {
     const merged = trace.all('region.merge-committed').map(({ source }) => source);
     const leaders = [...new Set(trace.all('region.updated').map(({ region }) => region))]
@@ -58,7 +58,8 @@ export const regions: Oracle = {
     return {
       one: [leaders.length === 1, leadsAll],
       together: [isCounted, leadsAll],
-      idle: [isCounted, idle.join() === String(figures['store'])],
+      few: [isCounted, leaders.length === 2, idle.join() === String(figures['store'])],
+      idle: [isCounted, leaders.length > 2, idle.join() === String(figures['store'])],
       spread: [isCounted, idle.length === 0],
     };
   },
