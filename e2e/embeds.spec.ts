@@ -30,9 +30,15 @@ for (const [view, story] of [
   });
 
 test('the snippet fills the column of a blog, and has the chart there', async ({ page, baseURL }) => {
-  await page.goto('./schema.json');
+  // A page that names no icon would ask for favicon.ico, and print a 404.
+  await page.route('**/blog', (route) =>
+    route.fulfill({ contentType: 'text/html', body: '<link rel="icon" href="data:,">' }),
+  );
+  await page.goto('./blog');
   const snippet = embedSnippet(`${baseURL}#/first-light?t=3s`, 'story', 'A run');
-  await page.setContent(`<body style="margin:0"><article style="max-width:680px">${snippet}</article>`);
+  await page.setContent(
+    `<link rel="icon" href="data:,"><body style="margin:0"><article style="max-width:680px">${snippet}</article>`,
+  );
   await expect(page.frameLocator('iframe').locator('.chart-title').first()).toBeInViewport();
   expect((await page.locator('iframe').boundingBox())?.width).toBe(680);
   await page.setViewportSize({ width: 340, height: 700 });

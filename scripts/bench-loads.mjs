@@ -66,7 +66,7 @@ async function link() {
 
 /** Plays with history, then seeks back to evenly spaced moments. @returns {Promise<Figures>} */
 async function rehearsal() {
-  const { doc, createEngine } = await prepare(await benchDoc('rehearsalBench'));
+  const { doc, createEngine } = await prepare(await benchDoc('storeRemovalBenchScenario'));
   const engine = createEngine(doc, { history: true }).value;
   const playMs = timed(() => engine.advance(doc.untilUs));
   const seeksMs = timed(() => {
@@ -82,8 +82,8 @@ async function raft(name, ...sizes) {
 
 /** @type {Record<string, () => Promise<Figures>>} */
 export const LOADS = {
-  'first-light': () => scenario('firstLightBench'),
-  large: () => scenario('largeBench'),
+  'first-light': () => scenario('systemTourBenchScenario'),
+  large: () => scenario('largeBenchScenario'),
   link,
   rehearsal,
 };

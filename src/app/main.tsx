@@ -202,7 +202,9 @@ function reset(): void {
   leaveTradeOff(store);
   flushSync(() => root.render(null));
   Reflect.deleteProperty(window, 'raftide');
-  void address.open(() => Promise.resolve(), location.pathname + location.search);
+  // The state is cleared, or the next load of this address would resume the former test's visit.
+  const clear = () => Promise.resolve(store.setState({ ...INITIAL_UI_STATE }));
+  void address.open(clear, location.pathname + location.search);
 }
 
 watchSystemTheme(() => applyTheme(store, store.getState().themeChoice, false));
