@@ -93,10 +93,10 @@ test('a replica that moves shows its snapshot in flight and then both halves of 
 
 /** What the inspector says of each type of message beside sender, receiver, epoch and term. */
 const FIELDS: readonly [type: string, fields: readonly string[]][] = [
-  ['MsgApp', ['comes after', 'entries', 'committed up to']],
-  ['MsgAppResp', ['answer']],
+  ['MsgAppend', ['comes after', 'entries', 'committed up to']],
+  ['MsgAppendResponse', ['answer']],
   ['MsgHeartbeat', ['committed up to', 'confirms reads']],
-  ['MsgHeartbeatResp', ['confirms reads']],
+  ['MsgHeartbeatResponse', ['confirms reads']],
 ];
 
 test('a raft message tells every field in words @full', async ({ page }) => {

@@ -50,7 +50,7 @@ const capture =
 /** What each protocol cannot do without, as patterns over the lines of its Mermaid text. */
 const ELECTION = ['pre-vote\\?', ': vote\\?', ': yes$', 'append: new term', 'I lead'];
 const RETRY = ['client_1->>store_.: write', 'store_.->>client_1: ok'];
-const FOLLOW = ['capture_.->>store_.: subscribe', 'store_.->>capture_.: rows, initialized'];
+const FOLLOW = ['capture_.->>store_.: subscribe', 'store_.->>capture_.: scanned, initialized'];
 const CASES: readonly (readonly [name: string, choose: Choose, forUs: number, needs: readonly string[]])[] = [
   [
     'a split',
@@ -158,7 +158,7 @@ function expectVotes({ arrows }: MessageFlow): void {
     const [region] = won.content.facts;
     const grants = arrows.filter(
       ({ to, at, content }) =>
-        content.name === 'MsgVoteResp' && content.what === 'yes' && to === won.from && at < won.at,
+        content.name === 'MsgRequestVoteResponse' && content.what === 'yes' && to === won.from && at < won.at,
     );
     expect(grants.map(({ content }) => content.facts[0])).toContainEqual(region);
   }
@@ -188,7 +188,7 @@ function expectComplete(
   needs: readonly string[],
 ): void {
   const { action, flow, told } = must(found, 'a flow');
-  const text = flowToMermaid(told);
+  const text = flowToMermaid(told).replaceAll(/ \(\w+\)$/gm, '');
   expect(
     needs.filter((need) => !new RegExp(need, 'm').test(text)),
     text,
@@ -272,8 +272,8 @@ test('a transaction has no flow, since the workload’s messages would be drawn 
 
 test('a visitor’s key is text in Mermaid', () => {
   const story = storyFor(1);
-  const engine = acted(story, S, () => [{ do: 'put', key: 'a;<b>#%%', value: '1' }], 50 * MS);
+  const engine = acted(story, S, () => [{ do: 'put', key: 'a;<b>#%%\\n', value: '1' }], 50 * MS);
   const text = flowToMermaid(must(flowAt(engine, story), 'a flow').told);
-  expect(text).toContain('a#59;#60;b#62;#35;#37;#37;');
-  expect(text.replaceAll(/#\d+;|-?->>/g, '')).not.toMatch(/[;<>#%]/);
+  expect(text).toContain('a#59;#60;b#62;#35;#37;#37;#92;');
+  expect(text.replaceAll(/#\d+;|-?->>/g, '')).not.toMatch(/[;<>#%\\]/);
 });

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { composeTs } from '../../model/ts.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
 import { raftMessageOf } from '../journal/testing.ts';
-import { summarizeMessage, summarizeRaftMessage } from './content.ts';
+import { messageSummarizer, summarizeMessage, summarizeRaftMessage } from './content.ts';
 
 const content = (kind: string, fields: object = {}) =>
   summarizeMessage({ kind, bytes: 0, ...fields }, ['own']);
@@ -12,7 +12,7 @@ test.each<[string, object, string]>([
   ['pd.tso', {}, 'TsoRequest'],
   ['kv.prewrite-response', {}, 'PrewriteResponse'],
   ['cdc.resolved', {}, 'ResolvedTs'],
-  ['some.other', {}, 'some.other'],
+  ['some.other', {}, ''],
   ['raw.write', { pairs: [{ value: 'v' }] }, 'RawPutRequest'],
   ['raw.write', { pairs: [{ value: null }, { value: null }] }, 'RawBatchDeleteRequest'],
 ])('a message has its real name: %s %j', (kind, fields, name) => {
@@ -51,9 +51,37 @@ test.each<[string, object, string]>([
   ],
   ['ticdc.heartbeat-response', { tables: [] }, 'ticdc.heartbeat-response'],
   ['kv.get-response', { error: { type: 'NotLeader' } }, 'error NotLeader'],
+  ['kv.get-response', { error: null, keyError: { type: 'KeyIsLocked' }, value: null }, 'error KeyIsLocked'],
+  ['kv.get-response', { value: null }, 'not-found'],
+  ['kv.prewrite-response', { commitTs: 5 }, 'one-phase'],
+  ['kv.detect-response', { cycle: [1, 2] }, 'error Deadlock'],
+  ['kv.check-txn-status-response', { commitTs: 0, rolledBack: false, lock: {} }, 'still-locked'],
+  ['kv.flashback-response', { outcome: 'FlashbackNotPrepared' }, 'error FlashbackNotPrepared'],
+  ['raw.write-response', { error: null, never: ['failure.key-too-large', 9, 8] }, 'error KeyTooLarge'],
+  ['raw.cas-response', { succeeded: false }, 'not-swapped'],
+  ['cdc.check-leader-response', { regions: [] }, 'no'],
+  ['pd.tso-response', { error: ['tso.no-answer'] }, 'refused'],
+  ['etcd.keep-alive-response', { ttlUs: 0 }, 'error ErrLeaseNotFound'],
+  ['sql.execute-response', { error: '1146 (no such table)' }, 'error 1146 (no such table)'],
 ])('a message is told by what it says: %s %j', (kind, fields, gist) => {
   const { what, of } = content(kind, fields);
   expect([what, ...of].join(' ')).toBe(gist);
+});
+
+test('a reply is read beside its own request', () => {
+  const summarize = messageSummarizer();
+  const call = { kind: '', bytes: 0, request: 1 };
+  const ask = (from: string, fields: object) =>
+    summarize({ from, to: 'store-1', message: { ...call, ...fields } });
+  const answer = (to: string, fields: object) =>
+    summarize({ from: 'store-1', to, message: { ...call, ...fields } });
+  ask('a', { kind: 'raw.write', pairs: [{ value: null }] });
+  ask('b', { kind: 'raw.write', pairs: [{ value: 'v' }, { value: 'w' }] });
+  const names = ['a', 'b', 'c'].map((to) => answer(to, { kind: 'raw.write-response' }).name);
+  expect(names).toEqual(['RawDeleteResponse', 'RawBatchPutResponse', '']);
+  ask('a', { kind: 'kv.pessimistic-lock', forUpdateTs: 5 });
+  const labels = [5, 6].map((lockTs) => answer('a', { kind: 'kv.pessimistic-lock-response', lockTs }).what);
+  expect(labels).toEqual(['kv.pessimistic-lock-response', 'locked-with-conflict']);
 });
 
 test('the facts of a message are its Regions, its term, and its first timestamp and key', () => {
@@ -102,6 +130,14 @@ describe('a Raft message', () => {
       commit: '9',
       ts: '2 · 0',
     });
+  });
+
+  test.each<[RaftMessage['type'], string]>([
+    ['MsgApp', 'MsgAppend'],
+    ['MsgPreVoteResp', 'MsgRequestPreVoteResponse'],
+    ['MsgTimeoutNow', 'MsgTimeoutNow'],
+  ])('%s between stores has TiKV’s name', (type, name) => {
+    expect(summarizeRaftMessage(raftMessageOf(type), [1]).name).toBe(name);
   });
 
   test('of etcd has no Region, and an index of 0 is no fact', () => {

@@ -2,58 +2,50 @@ import type { MessageContent, MessageFieldName } from '../../model/flow.ts';
 import { formatTs, type Ts, shortenTimestampsInText } from '../../model/ts.ts';
 import type { Entry, Message as RaftMessage } from '../../raft/index.ts';
 import type { Message } from '../../sim/actor.ts';
+import type { Delivery } from '../../sim/item.ts';
 import type { EtcdPeerMessage, EtcdRequest, EtcdResponse } from '../../systems/etcd/msg.ts';
 import type { PdMessage } from '../../systems/pd/msg.ts';
 import type { TicdcMessage } from '../../systems/ticdc/msg.ts';
 import type { TikvMessage } from '../../systems/tikv/msg.ts';
+import { realNameOf, tikvRaftNameOf } from '../servers/message-names.ts';
+import { refusalIn } from '../servers/message-refusal.ts';
 import { entitiesNamedIn, valuesAtFieldPath } from './named-entities.ts';
 
 type Known = TikvMessage | PdMessage | TicdcMessage | EtcdRequest | EtcdResponse | EtcdPeerMessage;
 type Gist = readonly [what: string, ...of: string[]];
 
-/** The real names of RPCs, whose two messages end in `Request` and `Response` in kvproto, etcd's API and TiCDC's scheduler. */
-const CALLS: Readonly<Record<string, string>> = {
-  'pd.region-heartbeat': 'RegionHeartbeat',
-  'pd.store-heartbeat': 'StoreHeartbeat',
-  'pd.ask-split': 'AskBatchSplit',
-  'pd.report-split': 'ReportBatchSplit',
-  'pd.tso': 'Tso',
-  'pd.scan-regions': 'ScanRegions',
-  'raw.get': 'RawGet',
-  'kv.get': 'Get',
-  'kv.prewrite': 'Prewrite',
-  'kv.commit': 'Commit',
-  'kv.pessimistic-lock': 'PessimisticLock',
-  'cdc.register': 'ChangeData',
-  'cdc.check-leader': 'CheckLeader',
-  'etcd.txn': 'Txn',
-  'etcd.keep-alive': 'LeaseKeepAlive',
-  'ticdc.dispatch-table': 'MsgDispatchTable',
-};
-/** The real names of messages that are not in `CALLS`. Any other message is named by its kind. */
-const NAMES: Readonly<Record<string, string>> = {
-  'pd.operator-step': 'RegionHeartbeatResponse',
-  'raft.pre-transfer': 'MsgTransferLeader',
-  'raft.pre-transfer-response': 'MsgTransferLeader',
-  'cdc.events': 'ChangeDataEvent',
-  'cdc.resolved': 'ResolvedTs',
-  'etcd.watch-events': 'WatchResponse',
-  'ticdc.heartbeat': 'MsgHeartbeat',
-  'ticdc.heartbeat-response': 'MsgHeartbeatResponse',
-};
 const TS_FIELDS = ['ts', 'last', 'checkpointTs', 'checkpoint', 'candidate', 'commitTs', 'startTs'];
+
+export type MessageSummarizer = (sent: Pick<Delivery, 'from' | 'to' | 'message'>) => MessageContent;
+
+/**
+ * Returns a function that summarises messages, given in the order of their arrival. It remembers requests, since the name and the outcome
+ * of some replies depend on what was asked.
+ */
+export function messageSummarizer(spans: readonly string[] = []): MessageSummarizer {
+  const requests = new Map<string, Message>();
+  return ({ from, to, message }) => {
+    const call = [
+      message.kind.split('.')[0],
+      ...['request', 'call', 'id'].flatMap((field) => valuesAtFieldPath(message, field)),
+    ].join();
+    if (message.kind.endsWith('response'))
+      return summarizeMessage(message, spans, requests.get(`${to} ${from} ${call}`));
+    requests.set(`${from} ${to} ${call}`, message);
+    return summarizeMessage(message, spans);
+  };
+}
 
 /**
  * Summarises a message for display. A Raft batch is summarised by its first message, and a capture's report by the first of its spans that
  * is in `spans`.
  */
-export function summarizeMessage(sent: Message, spans: readonly string[] = []): MessageContent {
+export function summarizeMessage(sent: Message, spans: readonly string[], request?: Message): MessageContent {
   const message = sent as Known;
   if (message.kind === 'etcd.raft') return summarizeRaftMessage(message.message, []);
   const [first] = message.kind === 'raft.batch' ? message.items : [];
   if (first !== undefined) return summarizeRaftMessage(first.message, [first.region]);
-  const [error] = valuesAtFieldPath(message, 'error', 'type');
-  const [what, ...of] = typeof error === 'string' ? ['error', error] : gistOf(message, spans);
+  const [what, ...of] = refusalGistOf(sent) ?? gistOf(message, spans, request as Known | undefined);
   const { regions, keys } = entitiesNamedIn(message);
   const facts = factsOf({
     region: regions.slice(0, 8),
@@ -61,32 +53,30 @@ export function summarizeMessage(sent: Message, spans: readonly string[] = []): 
     ts: stampsIn(TS_FIELDS.flatMap((field) => valuesAtFieldPath(message, field))).slice(0, 1),
     key: keys.slice(0, 1),
   });
-  return { what, of, name: realNameOf(message), facts };
+  return { what, of, name: realNameOf(sent, request), facts };
 }
 
-function realNameOf(message: Known): string {
-  const { kind } = message;
-  if (kind === 'raw.write')
-    return `Raw${message.pairs.length > 1 ? 'Batch' : ''}${message.pairs[0]?.value === null ? 'Delete' : 'Put'}Request`;
-  const call = CALLS[kind.replace(/-(request|response)$/, '')];
-  if (call === undefined) return NAMES[kind] ?? kind;
-  return call + (kind.endsWith('-response') ? 'Response' : 'Request');
+function refusalGistOf(message: Message): Gist | null {
+  const error = refusalIn(message);
+  if (error === null) return null;
+  return error === '' ? ['refused'] : ['error', error];
 }
 
-function gistOf(message: Known, spans: readonly string[]): Gist {
+/** The gist of a message that is no refusal. */
+function gistOf(message: Known, spans: readonly string[], request: Known | undefined): Gist {
   switch (message.kind) {
     case 'pd.operator-step':
       return ['order', message.step.type === 'change-peer' ? message.step.change : message.step.type];
     case 'pd.ask-split-response':
-      return message.ids.length === 0
-        ? ['refused']
-        : ['ids', ...message.ids.map((each) => `${each.regionId}`)];
+      return ['ids', ...message.ids.map((each) => `${each.regionId}`)];
+    case 'pd.scan-regions-response':
+      return [message.routes.length === 0 ? 'no-routes' : message.kind];
+    case 'cdc.check-leader-response':
+      return [confirmationOf(message.regions.length, request) ?? message.kind];
     case 'cdc.events':
       return [message.initialized ? 'initialized' : 'rows'];
     case 'etcd.txn':
       return [message.success.some(({ key }) => key.includes('status')) ? 'save-checkpoint' : message.kind];
-    case 'etcd.txn-response':
-      return [message.succeeded ? message.kind : 'refused'];
     case 'etcd.watch-events': {
       const [event] = message.events;
       const capture = /capture-[a-z]/.exec(event?.kv.key ?? '')?.[0];
@@ -102,10 +92,42 @@ function gistOf(message: Known, spans: readonly string[]): Gist {
       return own === undefined ? [message.kind] : ['span', own.state];
     }
     default:
-      return [message.kind];
+      return [outcomeOfStoreReply(message, request) ?? message.kind];
   }
 }
 
+/** The outcome of a CheckLeader request, unless the reply confirms all its Regions. */
+function confirmationOf(confirmed: number, request: Known | undefined): string | null {
+  if (confirmed === 0) return 'no';
+  return request?.kind === 'cdc.check-leader' && confirmed < request.infos.length ? 'partly' : null;
+}
+
+/** The outcome of a client's request to a store, if it is not the usual one for that kind of reply. */
+function outcomeOfStoreReply(reply: Known, request: Known | undefined): string | null {
+  switch (reply.kind) {
+    case 'raw.get-response':
+    case 'kv.get-response':
+      return reply.value === null ? 'not-found' : null;
+    case 'raw.cas-response':
+      return reply.succeeded ? null : 'not-swapped';
+    case 'kv.prewrite-response':
+      return (reply.commitTs ?? 0) > 0 ? 'one-phase' : null;
+    case 'kv.pessimistic-lock-response':
+      return request?.kind === 'kv.pessimistic-lock' && (reply.lockTs ?? 0) > request.forUpdateTs
+        ? 'locked-with-conflict'
+        : null;
+    case 'kv.check-txn-status-response':
+      if (reply.commitTs > 0) return 'kv.commit-response';
+      if (reply.rolledBack) return 'kv.rollback-response';
+      return reply.lock === null ? null : 'still-locked';
+    case 'kv.flashback-response':
+      return reply.outcome === 'more' ? 'more-to-do' : null;
+    default:
+      return null;
+  }
+}
+
+/** Summarises a Raft message of a Region, or of etcd if `region` is empty. */
 export function summarizeRaftMessage(message: RaftMessage, region: readonly number[]): MessageContent {
   const [what, ...of] = raftGistOf(message);
   const index = message.entries.at(-1)?.index ?? message.snapshot?.index ?? message.index;
@@ -116,7 +138,7 @@ export function summarizeRaftMessage(message: RaftMessage, region: readonly numb
     commit: message.commit > 0 ? [message.commit] : [],
     ts: stampsIn(valuesAtFieldPath(message, 'entries', 'data', 'ts')).slice(-1),
   });
-  return { what, of, name: message.type, facts };
+  return { what, of, name: region.length > 0 ? tikvRaftNameOf(message.type) : message.type, facts };
 }
 
 function stampsIn(values: readonly unknown[]): string[] {

@@ -2,7 +2,8 @@ import type { MessageFlowArrow, MessageContent } from '../../model/flow.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { EtcdRaft } from '../../systems/etcd/msg.ts';
 import { raftBatchOf } from '../frames/inspect-message.ts';
-import { summarizeMessage, summarizeRaftMessage } from './content.ts';
+import { messageSummarizer, summarizeRaftMessage } from './content.ts';
+import type { MessageSummarizer } from './content.ts';
 import { entitiesNamedIn, valuesAtFieldPath } from './named-entities.ts';
 import type { NamedEntities } from './named-entities.ts';
 import type { RecordedQueueItem } from './recorder.ts';
@@ -40,7 +41,11 @@ export interface MessagePart extends Pick<
   readonly isRoutine: boolean;
 }
 
-export function messagePartsOf(item: RecordedQueueItem, subject: MessageFlowScope): MessagePart[] {
+export function messagePartsOf(
+  item: RecordedQueueItem,
+  subject: MessageFlowScope,
+  summarize: MessageSummarizer = messageSummarizer(subject.spans),
+): MessagePart[] {
   if (item.sent === null) return [];
   const { delivery, family, fate } = item.sent;
   const { from, to, sentAt: at, message } = delivery;
@@ -65,13 +70,10 @@ export function messagePartsOf(item: RecordedQueueItem, subject: MessageFlowScop
   if (kind === 'etcd.raft') {
     const raft = { group: 0, message: (message as EtcdRaft).message };
     const isOwn = subject.isPd && raft.message.type.includes('Vote');
-    return [partOf(summarizeMessage(message), isOwn ? 'subject' : 'nothing', raft)];
+    return [partOf(summarize(delivery), isOwn ? 'subject' : 'nothing', raft)];
   }
   const batch = raftBatchOf(message);
-  if (batch === null)
-    return [
-      partOf(summarizeMessage(message, subject.spans), relation(entitiesNamedIn(message), subject), null),
-    ];
+  if (batch === null) return [partOf(summarize(delivery), relation(entitiesNamedIn(message), subject), null)];
   return batch.items.map(({ region, message: raft }) => {
     const keys = raft.entries.flatMap(({ data }) => (data === null ? [] : entitiesNamedIn(data).keys));
     const names = relation({ regions: [region], spans: [], keys }, subject);

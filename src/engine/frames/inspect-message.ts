@@ -4,6 +4,8 @@ import type { InspectorLabelId } from '../../model/words/inspection.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { Entry, Message as RaftMessage } from '../../raft/index.ts';
 import type { RaftBatch } from '../../systems/tikv/msg.ts';
+import { raftLabel } from '../servers/in-flight-messages.ts';
+import { tikvRaftNameOf } from '../servers/message-names.ts';
 import { inspectorFact, inspectorLabel, untranslatedText } from './inspection.ts';
 
 /** The most Raft messages shown of one batch; the rest are only counted. */
@@ -18,7 +20,7 @@ export function raftMessageFacts(batch: RaftBatch): InspectionFact[] {
   const facts: InspectionFact[] = [];
   for (const item of batch.items.slice(0, SHOWN_MAX)) {
     const { message, region, epoch, fromPeer, fromStore, toPeer } = item;
-    const group = untranslatedText(`Region ${region}: ${message.type}`);
+    const group = untranslatedText(`Region ${region}: ${tikvRaftNameOf(message.type) || raftLabel(message)}`);
     facts.push(
       inspectorFact(group, 'from', ['inspect.peer-on', fromPeer, fromStore], 'peer'),
       inspectorFact(group, 'to', `peer ${toPeer}`, 'peer'),

@@ -13,6 +13,7 @@ import { messageFamilyOf, messageSeqOfRowId, messageLabelOf } from '../servers/i
 import { inspectorFact, inspectorLabel, untranslatedText } from './inspection.ts';
 import { offeredStoreActions } from './inspect-store.ts';
 import { inspectPeer, inspectRegion } from './inspect-region.ts';
+import { realNameOf } from '../servers/message-names.ts';
 import { raftBatchOf, raftMessageFacts } from './inspect-message.ts';
 import { cdcRowFacts, cdcRowBatchOf } from './inspect-rows.ts';
 import { tableDefinitionFacts } from './inspect-target.ts';
@@ -178,7 +179,11 @@ function inspectMessage(id: number, run: Run): Inspection | null {
   const flight = world.flight(seq);
   if (flight === null) return null;
   const { from, to, message, sentAt, dueAt, cause } = flight;
+  const batch = raftBatchOf(message);
+  // Each message of a Raft batch is named in its own group of facts.
+  const realName = batch === null ? realNameOf(message) : '';
   const facts = [
+    ...(realName === '' ? [] : [inspectorFact('message', 'realName', realName)]),
     inspectorFact('message', 'number', seq),
     inspectorFact('message', 'kind', message.kind),
     inspectorFact('message', 'family', messageFamilyOf(flight, world)),
@@ -189,7 +194,6 @@ function inspectMessage(id: number, run: Run): Inspection | null {
     inspectorFact('way', 'arrives', arrives(flight, world)),
     inspectorFact('cause', 'sentDuring', ['inspect.item', cause]),
   ];
-  const batch = raftBatchOf(message);
   if (batch !== null) facts.push(...raftMessageFacts(batch));
   const rows = cdcRowBatchOf(message);
   if (rows !== null) facts.push(...cdcRowFacts(rows, sqlTablesRowOf(run)?.catalogue));
@@ -200,7 +204,11 @@ function inspectMessage(id: number, run: Run): Inspection | null {
   }
   return {
     ref: `message:${id}`,
-    title: messageLabelOf(message),
+    title:
+      realName ||
+      messageLabelOf(message)
+        .replace(/^\w+\./, '')
+        .replaceAll('-', ' '),
     subtitle: `${from} → ${to}`,
     facts,
     log: null,

@@ -8,7 +8,6 @@ import type {
 } from '../../model/spacetime.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
-import type { Message } from '../../sim/actor.ts';
 import type { Delivery, EventQueueItem } from '../../sim/item.ts';
 import { isLossForecast, type DeliveryForecast } from '../../sim/delivery-forecast.ts';
 import type { World } from '../../sim/world.ts';
@@ -28,7 +27,7 @@ export const SPACETIME_ITEMS_MAX = 12_000;
 export interface MessageDisplayOptions {
   /** A Raft batch that contains a message for this Region is shown as that message. */
   readonly region: RegionId;
-  readonly contentOf?: ((message: Message) => MessageContent) | undefined;
+  readonly contentOf?: ((sent: Pick<Delivery, 'from' | 'to' | 'message'>) => MessageContent) | undefined;
 }
 
 /** The kinds of record that get a mark on a process's line in the space-time diagram: the turning points, not every step. */
@@ -169,7 +168,7 @@ function messageOf(
     bytes: message.bytes,
     dropped: isLossForecast(prospect),
     ...(prospect === 'waits' && { waits: true }),
-    ...(contentOf !== undefined && { content: contentOf(message) }),
+    ...(contentOf !== undefined && { content: contentOf({ from, to, message }) }),
   };
 }
 

@@ -8,6 +8,7 @@ import { isLossForecast, isReconnecting, type DeliveryForecast } from '../../sim
 import type { World } from '../../sim/world.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { RaftBatch, RegionRaftMessage } from '../../systems/tikv/msg.ts';
+import { refusalIn } from './message-refusal.ts';
 import { storeActor } from './stores.ts';
 
 /** The most messages in flight that a frame lists. More moving dots could not be followed; the rest are only counted. */
@@ -180,8 +181,7 @@ export function messageIconShapeOf(message: Message): MessageIconShape {
   }
   if (STREAMS.includes(message.kind)) return 'stream';
   if (!message.kind.endsWith('-response')) return 'request';
-  const error = 'error' in message ? message.error : null;
-  return error === null || error === '' || error === undefined ? 'accepted' : 'rejected';
+  return refusalIn(message) === null ? 'accepted' : 'rejected';
 }
 
 /** Reduces a Raft batch to its messages for `region`. Any other message, and a batch with none for that Region, is returned unchanged. */

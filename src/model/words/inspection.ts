@@ -159,6 +159,7 @@ const LABELS = {
   range: 'range',
   readsPerSecond: 'reads per second',
   realCluster: 'real cluster',
+  realName: 'real name',
   realId: 'real id',
   refused: 'refused',
   regionsInitialized: 'Regions initialized',

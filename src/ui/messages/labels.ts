@@ -49,9 +49,9 @@ export function messageHoverCardLines({ content, from, to, at, dueAt, fate }: Se
       (name === 'ts') === isTs ? `${messageStrings().facts[name]} ${value}` : [],
     );
   return [
-    [content.name, ...facts(false)].join(' · '),
+    [content.name, ...facts(false)].filter(Boolean).join(' · '),
     ...facts(true),
     withDisplayNames(`${from} → ${to}`),
     `${formatTimeToMs(at)} · ${{ lost: dropped, waits, arrives: took(formatDuration(dueAt - at)) }[fate]}`,
-  ];
+  ].filter(Boolean);
 }

@@ -18,8 +18,8 @@ test('messages keep their fates and counts, steps and waits are notes, and what 
   participant store_1 as Store 1
   participant store_2 as Store 2
   Note over store_0,store_2: You did it
-  store_0->>store_1: vote?
-  store_0--xstore_2: vote? ×4
+  store_0->>store_1: vote? (MsgVote)
+  store_0--xstore_2: vote? ×4 (MsgVote)
   store_1-->store_0: yes
   Note over store_0,store_2: 1 s, Raft tick
   Note over store_1: 1. elected

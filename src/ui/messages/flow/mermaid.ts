@@ -6,7 +6,7 @@ import type { FlowColumn, FlowDiagram } from './columns.ts';
  * typed.
  */
 function escaped(text: string): string {
-  return text.replaceAll(/[#;%<>&`$\p{Cc}\u2028\u2029]/gu, (sign) => `#${sign.codePointAt(0)};`);
+  return text.replaceAll(/[#;%<>&`$\\\p{Cc}\u2028\u2029]/gu, (sign) => `#${sign.codePointAt(0)};`);
 }
 
 /** Returns the steps that have happened and their messages as the source of a Mermaid sequence diagram. */
@@ -22,7 +22,12 @@ export function flowToMermaid({ title, lanes, columns }: FlowDiagram): string {
       return [`Note over ${ids[column.lane ?? -1] ?? everyLane}: ${column.number}. ${escaped(column.words)}`];
     return column.arrows.map(({ from, to, message: { content, count, fate } }) => {
       const arrow = { arrives: '->>', lost: '--x', waits: '-->' }[fate];
-      return `${ids[from]}${arrow}${ids[to]}: ${escaped(messageContentLabel(content))}${count > 1 ? ` ×${count}` : ''}`;
+      const words = [
+        messageContentLabel(content),
+        count > 1 && `×${count}`,
+        content.name && `(${content.name})`,
+      ];
+      return `${ids[from]}${arrow}${ids[to]}: ${escaped(words.filter(Boolean).join(' '))}`;
     });
   };
   const lines = [

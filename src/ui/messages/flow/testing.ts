@@ -11,7 +11,12 @@ export function makeTestMessage(
 ): MessageFlowArrow {
   return {
     ...{ at, dueAt: at + 100, timer: '', seq: at, from: `store-${from}`, to: `store-${to}` },
-    ...{ fate: 'arrives', family: 'raft', content: { what, of: [], name: what, facts: [] }, count: 1 },
+    ...{
+      fate: 'arrives',
+      family: 'raft',
+      content: { what, of: [], name: what.startsWith('Msg') ? what : '', facts: [] },
+      count: 1,
+    },
     ...more,
   };
 }
