@@ -10,7 +10,7 @@ export interface MessageContent {
   readonly what: string;
   /** What the message is about, such as the types of its entries or the name of an error. */
   readonly of: readonly string[];
-  /** The message's name in the real system, such as `MsgTimeoutNow`. */
+  /** The message's name in the real system, such as `MsgTimeoutNow`; '' if it has none. */
   readonly name: string;
   readonly facts: readonly (readonly [name: MessageFieldName, value: string])[];
 }
@@ -23,6 +23,8 @@ export interface MessageFlowSpec {
   readonly from: SimTime;
   /** The steps of the command. `record` is the number of the trace record in which a step was found, if known. */
   readonly steps: readonly { readonly at: SimTime; readonly record?: number }[];
+  /** The write that was timed to run into the command, and when it ended, if it has. */
+  readonly testWrite?: { readonly key: string; readonly endedAt: SimTime | null };
 }
 
 /** An event in a sequence diagram. If the event follows a pause that a timer ended, `timer` is that timer's kind; otherwise ''. */

@@ -10,10 +10,13 @@ import type { Action } from '../../src/model/command.ts';
 import type { SimTime } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { publishedDesignOf } from '../../src/scenario/library/design-of.ts';
+import { actionButtonVerbsByPlace, storyNeedsTestWrite } from '../../src/ui/actions/action-button-verbs.ts';
 import { describeLastAction } from '../../src/ui/messages/flow/action.ts';
 import { buildFlowDiagram } from '../../src/ui/messages/flow/columns.ts';
 import { commandEpisodeAt, groupCommandsIntoEpisodes } from '../../src/ui/narration/episode.ts';
+import type { ActionButtonVerb } from '../../src/ui/narration/verbs.ts';
 import { latestUserWriteAt } from '../../src/ui/narration/write-steps.ts';
+import { createUiStore } from '../../src/ui/state/store.ts';
 import { engineOf } from '../figures/moment.ts';
 
 /** Clicks in a story at a moment, and plays on for `forUs`. */
@@ -29,6 +32,28 @@ export function acted(
     performClickedAction(engine, action, { keeps: 'nothing', continues: 'always' });
   engine.advance(at + forUs, Infinity, true);
   return engine;
+}
+
+/** The buttons that the page shows at the engine's moment, with those of its More menu. */
+export function buttonsOf(engine: EngineCore): readonly ActionButtonVerb[] {
+  const { doc: scenario } = engine;
+  const state = createUiStore({ scenario, frame: engine.frame(), commands: scenario.commands }).getState();
+  const { shown, more } = actionButtonVerbsByPlace(state, undefined);
+  return [...shown, ...more];
+}
+
+/** Clicks a button as the page does, and plays on for `forUs`. False if the button is disabled. */
+export function clickButton(engine: EngineCore, id: string, forUs: number): boolean {
+  const verb = must(
+    buttonsOf(engine).find((each) => each.id === id),
+    id,
+  );
+  if (verb.action === null) return false;
+  const sendsTestWrite = storyNeedsTestWrite(createUiStore({ scenario: engine.doc }).getState());
+  for (const action of [verb.action, ...(verb.also ?? [])])
+    performClickedAction(engine, action, { keeps: 'nothing', continues: 'always', sendsTestWrite });
+  engine.advance(engine.at + forUs, Infinity, true);
+  return true;
 }
 
 /** What Messages has of the last action before the playhead, without a page or a worker. Null if its sentence has no steps. */

@@ -1,6 +1,9 @@
+import type { MessageFlowSpec } from '../../model/flow.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
+import { messageSummarizer } from './content.ts';
+import { entitiesNamedIn } from './named-entities.ts';
 import { messagePartsOf } from './parts.ts';
 import type { MessagePart } from './parts.ts';
 import type { RecordedQueueItem } from './recorder.ts';
@@ -17,6 +20,7 @@ export function chooseMessagesToDraw(
   anchors: readonly TraceRecord[],
   from: SimTime,
   to: SimTime,
+  testWrite?: MessageFlowSpec['testWrite'],
 ): MessagePart[] {
   const choice = new Choice(items, subject, from);
   for (const { item } of anchors) {
@@ -28,7 +32,25 @@ export function chooseMessagesToDraw(
   choice.addReplies(to);
   choice.addCopies();
   choice.addVotes();
+  if (testWrite !== undefined) choice.addAttempts(testWrite.key);
+  choice.settleErrors();
   return withoutStrays(choice.parts);
+}
+
+/**
+ * Chooses every message that a process sends or receives, except its look-ups of timestamps and routes. That suits a tool which does nothing
+ * but carry out the command.
+ */
+export function chooseMessagesOfProcesses(
+  items: readonly RecordedQueueItem[],
+  subject: MessageFlowScope,
+  processes: readonly ProcessId[],
+  from: SimTime,
+  to: SimTime,
+): MessagePart[] {
+  const choice = new Choice(items, subject, from);
+  choice.addAllOf(processes, to);
+  return choice.parts.filter(({ kind }) => !/^pd\.(tso|scan-regions)/.test(kind));
 }
 
 const isAlien = ({ names }: MessagePart) => names === 'other-key' || names === 'other-region';
@@ -39,7 +61,8 @@ const isReplyTo = (reply: MessagePart, request: MessagePart) =>
   reply.from === request.to &&
   reply.to === request.from;
 const isAppend = ({ raft, isSilent }: MessagePart) => !isSilent && (raft?.message.entries.length ?? 0) > 0;
-const isAck = ({ label }: MessagePart) => label === 'MsgAppResp' || label === 'MsgBroadcastResp';
+const isAck = ({ label }: MessagePart) => label === 'MsgAppResp';
+const isError = ({ content }: MessagePart) => content.what === 'error';
 /** The newest entry that an append carries, or that an ack confirms. */
 const entryOf = ({ raft }: MessagePart) =>
   `${raft?.group} ${raft?.message.entries.at(-1)?.index ?? raft?.message.index}`;
@@ -67,9 +90,10 @@ class Choice {
     subject: MessageFlowScope,
     private readonly from: SimTime,
   ) {
+    const summarize = messageSummarizer(subject.spans);
     for (const item of items) {
       this.items.set(item.seq, item);
-      this.partsBySeq.set(item.seq, messagePartsOf(item, subject));
+      this.partsBySeq.set(item.seq, messagePartsOf(item, subject, summarize));
       const siblings = this.effects.get(item.cause);
       if (siblings === undefined) this.effects.set(item.cause, [item]);
       else siblings.push(item);
@@ -124,6 +148,8 @@ class Choice {
     const labels = new Set(this.parts.map(({ label }) => label));
     for (const part of this.news) {
       if (part.at < this.from || part.at > to || labels.has(part.label)) continue;
+      // A refused append tells nothing without the probing around it.
+      if (part.raft?.message.type === 'MsgAppResp' && part.raft.message.reject) continue;
       labels.add(part.label);
       this.take(part);
       if (part.call !== undefined) this.addCauses(part.item.seq);
@@ -161,10 +187,47 @@ class Choice {
   /** Adds to the diagram the first reply to each request that it draws, unless the reply is periodic or is sent after `to`. */
   addReplies(to: SimTime): void {
     for (const request of this.parts.filter((part) => part.call !== undefined && !isReply(part))) {
-      const reply = this.all.find(
-        (part) => isReply(part) && isReplyTo(part, request) && part.at >= request.dueAt,
-      );
+      const reply = this.replyTo(request);
       if (reply !== undefined && reply.at <= to && !reply.isRoutine) this.chosen.add(reply);
+    }
+  }
+
+  addAllOf(processes: readonly ProcessId[], to: SimTime): void {
+    for (const part of this.all)
+      if (part.at <= to && (processes.includes(part.from) || processes.includes(part.to)))
+        this.chosen.add(part);
+  }
+
+  /** Adds to the diagram each attempt of a client to write `key`, with its reply. */
+  addAttempts(key: string): void {
+    for (const part of this.all) {
+      if (part.kind !== 'raw.write' || part.family !== 'client') continue;
+      if (!entitiesNamedIn(part.item.sent?.delivery.message ?? {}).keys.includes(key)) continue;
+      this.chosen.add(part).add(this.replyTo(part) ?? part);
+    }
+  }
+
+  /**
+   * A lane that ends on an error would suggest that its process never recovered. If it did, its recovery is drawn. A capture is left out
+   * instead if another one shows the same recovery.
+   */
+  settleErrors(): void {
+    const isScanned = ({ label }: MessagePart) => label === 'initialized';
+    for (const process of new Set(this.parts.filter(isError).map(({ to }) => to))) {
+      const own = this.parts.filter(({ from, to }) => from === process || to === process);
+      const error = own.findLast(isError);
+      if (error === undefined) continue;
+      const isRecovery = (part: MessagePart) =>
+        part.to === process &&
+        part.at > error.at &&
+        (error.kind === 'cdc.events'
+          ? isScanned(part) && part.names === 'subject'
+          : part.kind === error.kind && part.call === error.call && !isError(part));
+      const recovery = this.all.find(isRecovery);
+      if (recovery === undefined || own.some(isRecovery)) continue;
+      if (isScanned(recovery) && !own.some(isScanned) && this.parts.some(isScanned))
+        for (const part of own) this.chosen.delete(part);
+      else this.chosen.add(recovery).add(this.requestOf(recovery) ?? recovery);
     }
   }
 
@@ -231,7 +294,7 @@ class Choice {
     const notable = wanted.filter(({ isRoutine }) => !isRoutine);
     for (const part of notable.length > 0 ? notable : [first]) this.take(part);
     // If the message is a reply, draw its request too, even if the chain of causes leads elsewhere.
-    const request = this.all.findLast((other) => isReplyTo(first, other) && other.dueAt <= first.at);
+    const request = this.requestOf(first);
     if (request !== undefined) this.addCauses(request.item.seq, true);
     return true;
   }
@@ -244,15 +307,34 @@ class Choice {
         this.chosen.add(sibling);
   }
 
+  private replyTo(request: MessagePart): MessagePart | undefined {
+    return this.all.find((part) => isReply(part) && isReplyTo(part, request) && part.at >= request.dueAt);
+  }
+
+  private requestOf(reply: MessagePart): MessagePart | undefined {
+    // The events of a subscription have its id too, but ask for nothing.
+    return this.all.findLast(
+      (part) => isReplyTo(reply, part) && part.dueAt <= reply.at && part.kind !== 'cdc.events',
+    );
+  }
+
   private partsIn({ seq }: RecordedQueueItem): readonly MessagePart[] {
     return this.partsBySeq.get(seq) ?? [];
   }
 }
 
-/** Removes from a message diagram the replies whose request is not drawn, and all acks but the first for each append. */
+/**
+ * Removes from a message diagram the replies whose request is not drawn, all acks but the first for each append, and a capture's reports
+ * that repeat its last one.
+ */
 function withoutStrays(parts: readonly MessagePart[]): MessagePart[] {
   const unacked = new Set<string>();
+  const reported = new Map<ProcessId, string>();
   return parts.filter((part) => {
+    if (part.content.what === 'span') {
+      if (part.kind === 'ticdc.heartbeat-response' && reported.get(part.from) === part.label) return false;
+      reported.set(part.from, part.label);
+    }
     if (isAppend(part)) unacked.add(`${part.to} ${part.from}`);
     if (isAck(part)) return unacked.delete(`${part.from} ${part.to}`);
     return !isReply(part) || part.call === undefined || parts.some((request) => isReplyTo(part, request));

@@ -2,7 +2,7 @@ import type { MessageFlow, MessageFlowArrow, MessageFlowEvent, MessageFlowSpec }
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
-import { chooseMessagesToDraw } from './choose.ts';
+import { chooseMessagesOfProcesses, chooseMessagesToDraw } from './choose.ts';
 import { laneIdOf, laneSortKey, processRolesOverTime } from './lanes.ts';
 import type { MessagePart } from './parts.ts';
 import type { MessageFlowRecording } from './recorder.ts';
@@ -24,7 +24,7 @@ const lastStepAt = ({ from, steps }: MessageFlowSpec) => Math.max(from, ...steps
 
 /** The time up to which messages must be recorded to draw a command's message diagram. */
 export function messageRecordingEndTime(spec: MessageFlowSpec): SimTime {
-  return lastStepAt(spec) + TAIL_US;
+  return Math.max(lastStepAt(spec), spec.testWrite?.endedAt ?? 0) + TAIL_US;
 }
 
 export function buildMessageFlow(spec: MessageFlowSpec, whole: MessageFlowRecording): MessageFlow {
@@ -54,7 +54,12 @@ function flowAlong(
   const eventOf = eventsIn(recording);
 
   const anchors = [...own.filter((record) => record !== null), ...like];
-  const parts = chooseMessagesToDraw(items, subject, anchors, from, to).filter((part) => {
+  const tools = processes.filter(({ kind }) => kind === 'recovery-tool').map(({ id }) => id);
+  const chosen =
+    action.do === 'recover'
+      ? chooseMessagesOfProcesses(items, subject, tools, from, to)
+      : chooseMessagesToDraw(items, subject, anchors, from, to, spec.testWrite);
+  const parts = chosen.filter((part) => {
     const ends = [laneIds.get(part.from), laneIds.get(part.to)];
     // Leave out the messages of streaming clusters: they name no Region, span or key, so `chooseMessagesToDraw` cannot tell which belong to the
     // command.

@@ -73,7 +73,7 @@ describe('the roles of a process from 10 to 50 µs', () => {
     expect(['capture-a', 'capture-b', 'capture-c'].flatMap((id) => roles(id))).toMatchObject([
       { health: 'up', isOwner: true },
       { health: 'paused', isOwner: false },
-      { health: 'down' },
+      { health: 'up' },
     ]);
     expect(roles('capture-a', [], { ...SUBJECT, spans: [] })).toMatchObject([{ isOwner: false }]);
   });

@@ -1,7 +1,7 @@
 import type { MessageFlowEvent, MessageFlowLane, MessageFlowRole } from '../../model/flow.ts';
 import type { ProcessRow } from '../../model/frame.ts';
 import { processOfCapture } from '../../model/ids.ts';
-import type { ProcessId, RegionId } from '../../model/ids.ts';
+import type { CaptureId, ProcessId, RegionId } from '../../model/ids.ts';
 import { isDeepEqual } from '../../base/deep-equal.ts';
 import { serverTraitsOf } from '../../model/servers.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -42,8 +42,14 @@ export function processRolesOverTime(
   eventOf: (record: TraceRecord) => MessageFlowEvent,
 ): MessageFlowLane['roles'] {
   const store = before.stores.find((row) => row.process === process)?.id;
-  const health = before.processes.find(({ id }) => id === process)?.health ?? 'down';
-  const spans = new Map<string, SpanState>();
+  // A process that the command adds has not been down before.
+  const health = before.processes.find(({ id }) => id === process)?.health ?? 'up';
+  const held = before.captures.find((row) => row.process === process)?.spans ?? [];
+  const spans = new Map<string, SpanState>(
+    held
+      .filter(({ span, tableState }) => subject.spans.includes(span) && tableState === 'Replicating')
+      .map(({ span }) => [span, 'Replicating']),
+  );
   let role: MessageFlowRole = {
     ...NO_ROLE,
     health,
@@ -51,15 +57,17 @@ export function processRolesOverTime(
       before.regions.some((row) => row.id === id && row.leader === store),
     ),
     isOwner: subject.spans.length > 0 && before.captures.some((row) => row.process === process && row.owner),
+    spans: [...spans.values()],
   };
   const after = (event: TraceEvent, isOwn: boolean): MessageFlowRole => {
     if (event.kind === 'span.state-changed' && subject.spans.includes(event.span)) {
-      const holder = event.to === 'Absent' ? null : (event.secondary ?? event.primary);
-      if (holder !== null && processOfCapture(holder) === process) spans.set(event.span, event.to);
-      else spans.delete(event.span);
-      return { ...role, spans: [...spans.values()] };
+      const state = spanStateOn(process, event);
+      if (state === 'Absent') spans.delete(event.span);
+      else spans.set(event.span, state);
+      return role.health === 'down' ? role : { ...role, spans: [...spans.values()] };
     }
     if (event.kind === 'owner.elected') return { ...role, isOwner: event.process === process };
+    if (event.kind === 'process.crashed' && event.process === process) spans.clear();
     if ('process' in event && event.process === process) return afterSignal(role, event);
     return isOwn ? afterElection(role, event, subject.regions) : role;
   };
@@ -72,6 +80,17 @@ export function processRolesOverTime(
     roles.push({ ...role, ...eventOf(record) });
   }
   return roles;
+}
+
+/** The state of a span as one capture has it. While a span moves, its primary runs it until it is told to stop. */
+function spanStateOn(
+  process: ProcessId,
+  { to, primary, secondary }: Extract<TraceEvent, { kind: 'span.state-changed' }>,
+): SpanState {
+  const isOn = (capture: CaptureId | null) => capture !== null && processOfCapture(capture) === process;
+  if (isOn(secondary ?? primary)) return to;
+  if (!isOn(primary)) return 'Absent';
+  return to === 'Prepare' ? 'Replicating' : 'Removing';
 }
 
 const NO_ROLE: MessageFlowRole = { health: 'up', leads: [], campaigns: [], isOwner: false, spans: [] };

@@ -24,6 +24,7 @@ export function traceRecordOfEachStep(
     return (
       then.find(({ n }) => n === record) ??
       then.find(({ event }) => key !== null && entitiesNamedIn(event).keys.includes(key)) ??
+      then.find(({ event }) => action.do === 'recover' && event.kind.startsWith('recovery.')) ??
       then.at(-1) ??
       null
     );
@@ -74,8 +75,8 @@ export function messageFlowScopeOf(
   };
 }
 
-/** The key that a command is about; null if it also names a Region, since the key is then only a boundary. */
+/** The key that a command is about; null if it also names a Region or a changefeed, since the key then only marks a range. */
 function keyOf(action: MessageFlowSpec['action']): string | null {
   const { regions, keys } = entitiesNamedIn(action);
-  return regions.length === 0 ? (keys[0] ?? null) : null;
+  return regions.length === 0 && !('changefeed' in action) ? (keys[0] ?? null) : null;
 }

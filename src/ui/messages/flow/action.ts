@@ -58,10 +58,15 @@ export function describeLastAction(
   if (command === undefined || all.length === 0 || isBeyondRule(command)) return null;
   const found = all.flatMap((step) => (step.at === null ? [] : { ...step, at: step.at }));
   const steps = found.map(({ at, record }) => ({ at, ...(record !== undefined && { record }) }));
+  const test = experiment?.testWrite;
+  const testWrite = test && {
+    key: test.write.key,
+    endedAt: test.failedAt ?? test.attempts.at(-1)?.answeredAt ?? null,
+  };
   return {
     title: stripMarkup(told.lastOpening).replace(/[.。]$/, ''),
     steps: [...found, ...all.filter(({ at }) => at === null)],
-    spec: { action: command, from: command.at, steps },
+    spec: { action: command, from: command.at, steps, ...(testWrite && { testWrite }) },
     isFinished: found.length === all.length,
   };
 }

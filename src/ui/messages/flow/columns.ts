@@ -82,7 +82,12 @@ export function buildFlowDiagram(
       };
     }),
   ];
-  const ordered = events.toSorted((a, b) => (a.at === b.at ? 0 : a.at - b.at));
+  // Of the steps of one moment, the first changes the roles, so a bar begins there and not after the last. Messages follow both.
+  const rankOf = (event: FlowColumn) => {
+    if (event.is !== 'step') return event.is === 'role' ? 1 : 3;
+    return event.at < Infinity && flow.marks[event.number - 2]?.at === event.at ? 2 : 0;
+  };
+  const ordered = events.toSorted((a, b) => (a.at === b.at ? rankOf(a) - rankOf(b) : a.at - b.at));
   const lanes = flow.lanes.map((lane) => ({ id: lane.id, name: nameOf(lane) }));
   return { title, from, lanes, columns: withWaits(joined(ordered).map(withCount), from) };
 }
@@ -99,7 +104,8 @@ function tellRole({ health, leads, campaigns, isOwner, spans }: MessageFlowRole)
   const { roles, comma } = messageStrings();
   if (health !== 'up') return { words: roles[health], look: 'down' };
   const isMoving = spans.some((state) => state !== 'Replicating');
-  const moves = spans.includes('Prepare') ? roles.prepares : roles.takesOver;
+  const ends = spans.includes('Removing') ? roles.stops : roles.takesOver;
+  const moves = spans.includes('Prepare') ? roles.prepares : ends;
   const parts = [
     leads.length > 0 && roles.leads(leads),
     campaigns.length > 0 && roles.campaigns(campaigns),
