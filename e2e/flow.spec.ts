@@ -16,18 +16,41 @@ test('one button opens the flow of a click on a laptop, and an arrow leads to it
   await page.getByRole('button', { name: /^Move leader/ }).click();
   await page.locator('[data-flow-offer]').click();
   await seek(page, '2.5s');
-  await expect(arrow(page, /rows, initialized/).first()).toBeAttached();
+  await expect(arrow(page, /scanned, initialized/).first()).toBeAttached();
   await expect(flow(page).getByText('Capture B', { exact: true })).toBeInViewport({ ratio: 1 });
 
   await arrow(page, /^Store \d → Store \d: campaign now$/).click();
   await expect(flow(page).getByText(/^MsgTimeoutNow · Region \d · term \d+$/)).toBeVisible();
   await expect.poll(async () => (await momentOf(page)).at).toBeLessThan(2_005_000);
-  await expect(arrow(page, /rows, initialized/).first()).toBeAttached();
+  await expect(arrow(page, /scanned, initialized/).first()).toBeAttached();
   expect((await axeOn(page).include('.dock').analyze()).violations).toEqual([]);
 
   await flow(page).getByRole('button', { name: 'All messages' }).click();
   await expect(page.getByRole('button', { name: 'PD', exact: true })).toBeAttached();
   expect(await linkOf(page)).toContain('messages=all');
+});
+
+test('a finished flow opens at its start while the run plays on', async ({ page }) => {
+  await page.setViewportSize({ width: 900, height: 650 });
+  await openAt(page, 'a-store-dies', '2.32s');
+  await page.getByRole('button', { name: /^Merge/ }).click();
+  await seek(page, '2.8s');
+  await page.evaluate(() => window.raftide.play());
+  await page.evaluate(() => window.raftide.show({ view: 'messages' }));
+  await expect(arrow(page, /client-1: ok$/)).toBeAttached();
+  const { at } = await momentOf(page);
+  await expect.poll(async () => (await momentOf(page)).at).toBeGreaterThan(at + 50_000);
+  await expect(arrow(page, /^PD → Store \d: merge$/)).toBeInViewport();
+  await expect(arrow(page, /client-1: ok$/)).not.toBeInViewport();
+});
+
+test('on a laptop, All messages has room for the nodes that a barrier passes', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await open(page, '#/ckpt-global-vs-partial?t=2.5s&tool=messages');
+  const all = page.locator('[data-view=spacetime]');
+  await expect(all).toContainText('A recent barrier.');
+  for (const name of ['global-meta', 'partial-compute-2'])
+    await expect(all.getByTitle(name)).toBeInViewport({ ratio: 0.9 });
 });
 
 test('the flow grows with the playhead, and leaves as Mermaid and as SVG with a key as text', async ({

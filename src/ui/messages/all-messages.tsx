@@ -22,8 +22,17 @@ import { CausalChainRow } from './spacetime-chain.tsx';
 import { HoverCard, LaneName } from './spacetime-labels.tsx';
 import type { HoverTooltip } from './spacetime-labels.tsx';
 import { useDiagramInput } from './use-diagram-input.ts';
+import { useRoom } from './use-room.ts';
 
 const depends = (state: UiState) => [state.selection];
+
+/** A paused diagram that follows the playhead ends before it only if it has gone back to a barrier. */
+const showsEarlierBarrier = ({ playing, range, diagram, spaceTime, shownAt, shown }: UiState) =>
+  !playing &&
+  range === null &&
+  diagram.spanUs === null &&
+  (shown?.streams.length ?? 0) > 0 &&
+  (spaceTime?.to ?? Infinity) < shownAt;
 
 type Drawn = Pick<
   UiState,
@@ -113,6 +122,8 @@ export function AllMessagesDiagram({ note, isBehind, children }: Props) {
     () => ({ w: size.w, h: Math.max(size.h, layout?.height ?? 0) }),
     [size, layout?.height],
   );
+  useRoom(pane, layout?.neededHeight ?? 0, size.h);
+  const isAtBarrier = useUi(showsEarlierBarrier);
   const hovered = hover?.seq ?? null;
   const paint = useCallback<CanvasPaintFunction>(
     (ctx, all, colours) => {
@@ -145,7 +156,7 @@ export function AllMessagesDiagram({ note, isBehind, children }: Props) {
       data-view="spacetime"
       aria-busy={isBehind}
     >
-      <MessagesHeader note={note}>{children}</MessagesHeader>
+      <MessagesHeader note={isAtBarrier ? say.spacetime.recentBarrier : note}>{children}</MessagesHeader>
       <ActionsMenu targetAt={(event) => messageAt(event) ?? entityRefOfEvent(event)}>
         <div ref={pane} className="relative min-h-0 flex-1 overflow-x-hidden overflow-y-auto">
           <div className="relative" style={{ width: canvas.w, height: canvas.h }}>

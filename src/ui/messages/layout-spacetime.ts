@@ -53,6 +53,8 @@ export interface SpaceTimeLayout {
   readonly right: number;
   readonly top: number;
   readonly height: number;
+  /** The height that shows the lanes which matter most without scrolling. */
+  readonly neededHeight: number;
   readonly to: SimTime;
   x(at: SimTime): number;
 }
@@ -99,6 +101,17 @@ export function laneOrder(processes: readonly ProcessRow[]): ProcessRow[] {
   return [...processes].sort((a, b) => key(a) - key(b));
 }
 
+/** The lanes that matter most: each streaming cluster's meta node and compute nodes, through which a barrier goes, or else the stores. */
+function leadingLanes(rows: readonly ProcessRow[]): ProcessRow[] {
+  const metas = rows.filter(({ kind }) => kind === 'stream-meta');
+  if (metas.length === 0)
+    return rows.filter(({ kind, cluster }) => kind === 'store' && cluster === 'upstream');
+  return metas.flatMap((meta) => [
+    meta,
+    ...rows.filter(({ id }) => id.replace(/-compute-\d+$/, '-meta') === meta.id && id !== meta.id),
+  ]);
+}
+
 export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
   const { diagram, filter, replicas, width } = input;
   const known = new Set(input.processes.map(({ id }) => id));
@@ -119,10 +132,11 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
   const rows = ordered.filter(
     (row) => membersOf(row)[0] === row.id && (!isNarrowed || membersOf(row).some((id) => involved.has(id))),
   );
-  // If the stores' lanes would not all be visible without scrolling, move them to the top.
-  const isStore = ({ kind, cluster }: ProcessRow) => Number(kind === 'store' && cluster === 'upstream');
-  if (TOP + LANE_MIN * (rows.findLastIndex(isStore) + 1) > input.height)
-    rows.sort((a, b) => isStore(b) - isStore(a));
+  const leading = leadingLanes(rows);
+  // Streaming clusters are always on top. The stores move there if they would not all be visible without scrolling.
+  const isHidden = TOP + LANE_MIN * (rows.findLastIndex((row) => leading.includes(row)) + 1) > input.height;
+  if (isHidden || leading[0]?.kind === 'stream-meta')
+    rows.splice(0, rows.length, ...new Set([...leading, ...rows]));
   const pitch = clamp((input.height - TOP - 2) / Math.max(1, rows.length), LANE_MIN, LANE_MAX);
   const lanes = rows.map((row, index): ProcessLane => ({
     row,
@@ -170,6 +184,7 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
     right: Math.max(LANE_LABEL_WIDTH + 40, width - RIGHT),
     top: TOP,
     height: Math.max(input.height, TOP + pitch * rows.length + 2),
+    neededHeight: TOP + LANE_MIN * leading.length + 2,
     to: diagram.to,
     x: scale.x,
   };

@@ -53,6 +53,8 @@ export function MessagesTool() {
       {choice}
     </AllMessagesDiagram>
   ) : (
-    <MessageFlowView {...state}>{choice}</MessageFlowView>
+    <MessageFlowView key={state.action.spec.from} {...state}>
+      {choice}
+    </MessageFlowView>
   );
 }

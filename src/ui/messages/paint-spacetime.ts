@@ -41,6 +41,8 @@ export interface SpaceTimeOptions {
 const CROWD = 160;
 /** With more arrows than this, a label is placed only where it crosses no arrow, unless a message is selected. */
 const SPARSE_MAX = 12;
+/** Labels of a lower rank are placed first; the default is 0. A barrier shares its room with its injection and the nodes' heartbeats. */
+const LABEL_RANKS: Readonly<Record<string, number>> = { 'stream.barrier': -1, 'stream.heartbeat': 1 };
 
 export function paintSpaceTime(
   ctx: CanvasContext,
@@ -73,7 +75,8 @@ export function paintSpaceTime(
   if (layout.arrows.length > SPARSE_MAX && options.causality === null)
     taken.push(...layout.arrows.flatMap(tracksOf));
   ctx.font = cssFont(FONTS.message);
-  layout.arrows.forEach((arrow, index) => {
+  const rankOf = ({ message }: SpaceTimeArrow) => LABEL_RANKS[message.label] ?? 0;
+  for (const [index, arrow] of [...layout.arrows.entries()].sort(([, a], [, b]) => rankOf(a) - rankOf(b))) {
     const { alpha = 0, accent = false } = weights[index] ?? {};
     if (alpha > 0.5 && (layout.arrows.length <= CROWD || accent))
       nameArrow(
@@ -84,7 +87,7 @@ export function paintSpaceTime(
         taken,
         colours.panel,
       );
-  });
+  }
   paintNotes(ctx, layout, options, colours, taken);
   paintCursor(ctx, layout, options.cursor, colours);
   ctx.restore();

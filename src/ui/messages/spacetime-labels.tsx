@@ -15,6 +15,9 @@ export interface HoverTooltip {
   readonly seq: number;
 }
 
+/** The height that a card needs. In a lower diagram it begins at the top, so that the message's name is not cut off. */
+const CARD_PX = 110;
+
 export function HoverCard({ hover, canvas }: { hover: HoverTooltip; canvas: { w: number; h: number } }) {
   return (
     <div
@@ -22,9 +25,9 @@ export function HoverCard({ hover, canvas }: { hover: HoverTooltip; canvas: { w:
       className="pointer-events-none absolute z-20 rounded-lg border border-line bg-raised px-3 py-2 shadow-float"
       style={{
         left: Math.min(hover.point.x + 14, Math.max(6, canvas.w - 280)),
-        ...(hover.point.y > canvas.h - 110
+        ...(hover.point.y > Math.max(CARD_PX, canvas.h - CARD_PX)
           ? { bottom: canvas.h - hover.point.y + 12 }
-          : { top: hover.point.y + 14 }),
+          : { top: Math.max(0, Math.min(hover.point.y + 14, canvas.h - CARD_PX)) }),
         maxWidth: 268,
       }}
     >
@@ -54,6 +57,8 @@ export const LaneName = memo(function LaneName({
 }) {
   const { store, controller } = usePage();
   const withIds = useRealIds();
+  // A compute node's whole name would be cut off before its number. Its lane follows that of its cluster's meta node.
+  const name = /compute-\d+$/.exec(id)?.[0] ?? withIds(serverName(id));
   return (
     <span
       className="group absolute left-[8px] flex h-[24px] w-[96px] items-center justify-between"
@@ -66,7 +71,7 @@ export const LaneName = memo(function LaneName({
         title={members.join(', ')}
         onClick={() => controller.select(refTo.process(id))}
       >
-        {members.length > 1 ? id.replace(/-\d+$/, '').replace(/^pd/, 'PD') : withIds(serverName(id))}
+        {members.length > 1 ? id.replace(/-\d+$/, '').replace(/^pd/, 'PD') : name}
       </button>
       <button
         type="button"

@@ -28,10 +28,14 @@ export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Draw
         const whyIdle = isDrained === true ? words.drained : words.idle;
         const idle = columns.some(({ holdings }) => holdings[row] !== null) ? '' : whyIdle;
         const office = isOwner ? say.story.stage.owner : idle;
-        const role = roleOrHealthText(
-          health,
-          rowsPerS === undefined || idle !== '' ? office : withLoad(office, rowsPerS, box.x, em),
-        );
+        // A low lane has room for the capture's name only.
+        const role =
+          box.h < 1.7 * em
+            ? ''
+            : roleOrHealthText(
+                health,
+                rowsPerS === undefined || idle !== '' ? office : withLoad(office, rowsPerS, box.x, em),
+              );
         return (
           <g key={process}>
             {rowsPerS !== undefined && <title>{say.range.rowRate(formatCount(rowsPerS))}</title>}

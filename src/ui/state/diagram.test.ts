@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 import type { SpaceTimeMessage } from '../../model/spacetime.ts';
+import type { StreamRow } from '../../model/streaming/rows.ts';
 import { refTo } from '../base/refs.ts';
+import { testFrame } from '../base/testing.ts';
 import { fetchSpaceTimeDiagram } from './diagram.ts';
 import { INITIAL_UI_STATE } from './store.ts';
 import type { UiState } from './store.ts';
@@ -48,6 +50,21 @@ test('it stops widening at the selected message, or where the piece is cut', asy
     SHORTEST,
   );
   expect(await drawn({}, [APPEND], true)).toEqual(SHORTEST);
+});
+
+test('with streaming clusters it shows the last barrier, unless a message arrives at the playhead', async () => {
+  const frame = { ...testFrame(), streams: [{ id: 'global' } as StreamRow] };
+  const sent = (label: string, atMs: number, from = 'node-1', to = 'node-2'): SpaceTimeMessage => ({
+    ...{ ...APPEND, label, from, to, family: 'sink' },
+    ...{ sentAt: 1_000 * atMs, dueAt: 1_000 * (atMs + 1) },
+  });
+  const barrier = [
+    sent('stream.inject', 2_700, 'meta', 'node-1'),
+    sent('stream.barrier', 2_705),
+    sent('stream.collected', 2_729, 'node-2', 'meta'),
+  ];
+  expect(await drawn({ frame }, [...barrier, RECENT])).toEqual([2_697, 2_733]);
+  expect(await drawn({ frame }, [...barrier, sent('stream.rows', 2_999)])).toEqual(SHORTEST);
 });
 
 test('the chart’s range or a chosen span is drawn as it is, and never before the run begins', async () => {

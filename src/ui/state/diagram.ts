@@ -1,4 +1,5 @@
 import { clusterOf, type RegionId } from '../../model/ids.ts';
+import type { TimeRange } from '../../model/range.ts';
 import type { SpaceTimeDiagramData, SpaceTimeMessage } from '../../model/spacetime.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
@@ -14,8 +15,13 @@ export const DIAGRAM_TIME_SPANS_US: readonly SimTime[] = [
 const LEAST_US = { paused: 10_000, playing: 60_000 };
 /** The fraction of the diagram's time range that lies after the playhead. */
 const AHEAD = 0.1;
+const INJECTS = /^stream\.inject(-barrier)?$/;
+const COLLECTS = /^stream\.(collected|barrier-complete-response)$/;
 
-/** Fetches the data for the diagram of all messages: for the range selected in the chart, or else for a range around the playhead. */
+/**
+ * Fetches the data for the diagram of all messages: for the range selected in the chart, or else for a range around the playhead. A paused
+ * run with streaming clusters shows their last barrier.
+ */
 export async function fetchSpaceTimeDiagram(
   engine: Pick<EngineCalls, 'spaceTime'>,
   state: UiState,
@@ -28,14 +34,22 @@ export async function fetchSpaceTimeDiagram(
     return engine.spaceTime(from, from + spanUs, region);
   };
   if (diagram.spanUs !== null || playing) return around(diagram.spanUs ?? LEAST_US.playing);
+  const isAboutBarriers = (state.frame?.streams.length ?? 0) > 0 && activeFilterRef(state) === null;
   // If no time span has a whole Raft exchange, use the shortest span that has any message. A cluster of one store has no Raft messages, and
   // the longest span would leave no room for labels.
   let firstWithAny: SpaceTimeDiagramData | null = null;
+  let withinOneNode: TimeRange | null = null;
   for (const spanUs of DIAGRAM_TIME_SPANS_US.filter((us) => us >= LEAST_US.paused)) {
     const piece = await around(spanUs);
-    if (piece.cut || hasExchange(piece, region, state)) return piece;
+    if (piece.cut || hasPointedMessage(piece, state)) return piece;
+    if (isAboutBarriers) {
+      const way = lastBarrierIn(piece, cursor, /^stream\.barrier$/);
+      if (way !== null) return engine.spaceTime(way.from, way.to, region);
+      withinOneNode ??= lastBarrierIn(piece, cursor, INJECTS);
+    } else if (hasRaftExchange(piece, region, cursor)) return piece;
     if (messagesOf(piece).some(({ dueAt }) => dueAt <= cursor)) firstWithAny ??= piece;
   }
+  if (withinOneNode !== null) return engine.spaceTime(withinOneNode.from, withinOneNode.to, region);
   return firstWithAny ?? around(LEAST_US.paused);
 }
 
@@ -44,12 +58,33 @@ function messagesOf({ items, pending }: SpaceTimeDiagramData): SpaceTimeMessage[
 }
 
 /**
- * True if the time range contains the selected message, a message that arrives at the playhead, or a Raft message between upstream stores
- * from start to end.
+ * Returns the time, with a margin, from injection to collection of the last barrier that a message with a `hop` label brought to a compute
+ * node; null if there is no such barrier.
  */
-function hasExchange(piece: SpaceTimeDiagramData, region: RegionId, { cursor, selection }: UiState): boolean {
+function lastBarrierIn(piece: SpaceTimeDiagramData, cursor: SimTime, hop: RegExp): TimeRange | null {
+  const arrived = messagesOf(piece).filter(({ sentAt, dueAt }) => piece.from <= sentAt && dueAt <= cursor);
+  const labelled = (pattern: RegExp) => arrived.filter(({ label }) => pattern.test(label));
+  const [injects, collects] = [labelled(INJECTS), labelled(COLLECTS)];
+  for (const message of labelled(hop).toReversed()) {
+    const first = injects.findLast(
+      (each) => each === message || (each.to === message.from && each.dueAt <= message.sentAt),
+    );
+    const last = collects.find(({ from, sentAt }) => from === message.to && sentAt >= message.dueAt);
+    if (first === undefined || last === undefined) continue;
+    const margin = Math.round(AHEAD * (last.dueAt - first.sentAt));
+    return { from: Math.max(0, first.sentAt - margin), to: last.dueAt + margin };
+  }
+  return null;
+}
+
+/** True if the time range contains the selected message, or a message that arrives at the playhead. */
+function hasPointedMessage(piece: SpaceTimeDiagramData, { cursor, selection }: UiState): boolean {
+  return messagesOf(piece).some(({ seq, dueAt }) => seq === messageOfRef(selection) || dueAt === cursor);
+}
+
+/** True if the time range contains a Raft message between upstream stores from start to end. */
+function hasRaftExchange(piece: SpaceTimeDiagramData, region: RegionId, cursor: SimTime): boolean {
   return messagesOf(piece).some((message) => {
-    if (message.seq === messageOfRef(selection) || message.dueAt === cursor) return true;
     const isRaft = message.family === 'raft' && clusterOf(message.from) === 'upstream';
     return (
       isRaft &&

@@ -15,6 +15,7 @@ import { coloursFor, useSize } from '../../widgets/canvas-layer.tsx';
 import { messageFamilyColour } from '../families.tsx';
 import { messageHoverCardLines, messageStrings } from '../labels.ts';
 import { HoverCard } from '../spacetime-labels.tsx';
+import { useRoom } from '../use-room.ts';
 import type { DescribedAction } from './action.ts';
 import { buildFlowDiagram } from './columns.ts';
 import type { FlowDiagram } from './columns.ts';
@@ -52,7 +53,7 @@ export function MessageFlowView({ action, flow, isBehind, children }: Props) {
   );
   const [playhead, reached] = [layout.edgeAt(at), layout.edgeAt(Math.max(at, newest))];
   useRoom(pane, minFlowHeight(told.lanes.length), size.h);
-  usePlayheadInView(pane, Math.min(playhead, layout.w));
+  usePlayheadInView(pane, playhead < layout.w ? playhead : null);
   const drawn = flow.arrows.reduce((sum, arrow) => sum + arrow.count, 0);
   return (
     <section
@@ -180,34 +181,12 @@ function Exports({ told, figure }: { told: FlowDiagram; figure: RefObject<HTMLEl
   );
 }
 
-/**
- * Makes the tool panel (dock) tall enough for the sequence diagram's lanes, until the diagram is closed. A height that the user drags to
- * meanwhile is kept.
- */
-function useRoom(pane: RefObject<HTMLElement | null>, neededPx: number, panePx: number): void {
-  const { store } = usePage();
-  const heights = useRef({ own: store.getState().dockPx, set: store.getState().dockPx });
-  useEffect(() => {
-    const dock = pane.current?.closest('.dock');
-    const lackingPx = neededPx - (pane.current?.clientHeight ?? panePx);
-    if (!dock || lackingPx <= 0 || store.getState().dockPx !== heights.current.set) return;
-    heights.current.set = Math.ceil(dock.getBoundingClientRect().height + lackingPx);
-    store.setState({ dockPx: heights.current.set });
-  }, [store, pane, neededPx, panePx]);
-  useEffect(() => {
-    const { current } = heights;
-    return () => {
-      if (store.getState().dockPx === current.set) store.setState({ dockPx: current.own });
-    };
-  }, [store]);
-}
-
-/** Scrolls a wide flow diagram to keep the playhead in view while the run plays. */
-function usePlayheadInView(pane: RefObject<HTMLElement | null>, x: number): void {
+/** Scrolls a wide flow diagram to keep the playhead in view while the run plays. `x` is null once it has left the flow. */
+function usePlayheadInView(pane: RefObject<HTMLElement | null>, x: number | null): void {
   const isPlaying = useUi((state) => state.playing);
   useEffect(() => {
     const { current } = pane;
-    if (current === null || !isPlaying) return;
+    if (current === null || x === null || !isPlaying) return;
     if (x < current.scrollLeft + LANE_NAMES_WIDTH_PX || x > current.scrollLeft + current.clientWidth)
       current.scrollTo({ left: x - current.clientWidth / 2 });
   }, [pane, x, isPlaying]);

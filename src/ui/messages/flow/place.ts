@@ -19,11 +19,28 @@ export interface PlacedColumn {
   readonly gap: number;
 }
 
+interface Placement {
+  readonly placed: PlacedColumn[];
+  readonly width: number;
+}
+
 /**
  * Places the columns from left to right, as far apart as `width` and `AIR_PX` allow. The returned width is larger if the labels need more
- * room.
+ * room. Waits lose the names of their timers if that brings the last arrow into view.
  */
-export function placeColumns(told: FlowDiagram, width: number): { placed: PlacedColumn[]; width: number } {
+export function placeColumns(told: FlowDiagram, width: number): Placement {
+  const whole = placeWithAir(told, width);
+  if (whole.width <= width) return whole;
+  const columns = told.columns.map((column) =>
+    column.is === 'wait' ? { ...column, lines: column.lines.slice(0, 1) } : column,
+  );
+  const short = placeWithAir({ ...told, columns }, width);
+  const isCut = ({ placed }: Placement) =>
+    placed.some(({ column, x }) => column.is === 'arrows' && x > width);
+  return isCut(short) ? whole : short;
+}
+
+function placeWithAir(told: FlowDiagram, width: number): Placement {
   for (let air = AIR_PX; ; air--) {
     const row = new Row(told, air);
     if (row.right <= width || air === 0)

@@ -20,6 +20,7 @@ export const diagramStringsEn = {
     keys: 'Left and right choose a message, up its cause, down its first effect, Enter goes to it.',
     causes: 'Caused by',
     effects: (count: number) => `${count} ${count === 1 ? 'effect' : 'effects'} so far`,
+    recentBarrier: 'A recent barrier.',
     hint: 'Click a message to see what caused it.',
     waiting: 'Asking the engine …',
     cut: 'More happened than one diagram holds: it ends early.',

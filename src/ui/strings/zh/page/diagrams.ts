@@ -12,6 +12,7 @@ export const diagramStringsZh: TranslationOf<typeof english> = {
     toDisk: '落盘',
     role: (role, term) => `${role}，任期 ${term}`,
     label: '时空图：进程之间的每条消息及其起因',
+    recentBarrier: '此前的一个 barrier。',
     withinPd: 'PD 成员之间',
     span: (words) => `跨度 ${words}`,
     longer: '显示更长时间',
