@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { selectRange, zoomChartTo } from '../../src/ui/state/range.ts';
 import { showTool } from '../../src/ui/state/tools.ts';
@@ -53,6 +53,26 @@ test('the log has the lines of the range, until that is cleared', async () => {
   expect(inRange.filter((at) => at < RANGE.from || at > RANGE.to)).toEqual([]);
   expect((await momentsAfter(() => selectRange(tab.controller, null))).at(-1)).toBeGreaterThan(RANGE.to);
   expect(await momentsAfter(() => selectRange(tab.controller, RANGE))).toEqual(inRange);
+});
+
+test('All messages replays a finished range once, and again when its filter or the commands change', async () => {
+  const tab = await tabWithRange();
+  const replay = vi.spyOn(tab.engine, 'spaceTime');
+  const replaysAfter = async (change: () => unknown) => {
+    await change();
+    tab.controller.refresh();
+    await tab.controller.idle();
+    return replay.mock.calls.length;
+  };
+  showTool(tab.controller, 'messages');
+  expect(await replaysAfter(() => tab.store.setState({ isDiagramShown: true }))).toBe(1);
+  expect(await replaysAfter(() => tab.controller.seek(1_200_000))).toBe(1);
+  expect(await replaysAfter(() => tab.store.setState({ focus: 'region:2', isFocused: true }))).toBe(2);
+  await tab.controller.seek(500_000);
+  await tab.controller.act({ do: 'kill', process: 'client-1' });
+  const replays = await replaysAfter(() => tab.controller.seek(1_000_000));
+  expect(tab.state.spaceTime?.notes.map(({ event }) => event.kind)).toContain('process.crashed');
+  expect(await replaysAfter(() => tab.controller.seek(1_100_000))).toBe(replays);
 });
 
 test('selecting a range in a lesson shows everything', async () => {

@@ -57,6 +57,8 @@ export class PaneQueries {
   private again = false;
   /** The query that produced the log's lines, if they are from a range before the playhead; else null. */
   private logAsked: unknown = null;
+  /** The query that produced the diagram of all messages, if it is of a range that the run has finished; else null. */
+  private diagramAsked: unknown = null;
 
   constructor(
     private readonly engine: EngineCalls,
@@ -216,7 +218,14 @@ export class PaneQueries {
   private async queryDiagram(): Promise<void> {
     if (!this.isOpen('messages') || !this.store.getState().isDiagramShown) return;
     const { fetchSpaceTimeDiagram } = await import('./diagram.ts');
-    this.store.setState({ spaceTime: await fetchSpaceTimeDiagram(this.engine, this.store.getState()) });
+    const state = this.store.getState();
+    const { range, newest, commands, spaceTime } = state;
+    // Do not fetch a finished range again: it cannot change, and drawing it takes a replay.
+    const asked =
+      range !== null && range.to <= newest ? [range, regionOfRef(activeFilterRef(state)), commands] : null;
+    if (asked !== null && spaceTime !== null && isDeepEqual(asked, this.diagramAsked)) return;
+    this.diagramAsked = asked;
+    this.store.setState({ spaceTime: await fetchSpaceTimeDiagram(this.engine, state) });
   }
 
   private async queryHeat(): Promise<void> {
