@@ -104,8 +104,28 @@ for (const [name, run] of Object.entries(RUNS))
         atMs += rng.below(4) === 0 ? 0 : 20 + rng.below(500);
       }
       await demo.seek(`${atMs + 100}ms`);
-      expect(await expectReplay(page)).toMatch(/demo\.(split|merge|moveLeader|killCapture|do)\(/);
+      expect(await expectReplay(page)).toMatch(/demo\.(split|merge|moveLeader|killCapture|verb|do)\(/);
     });
+
+const DESIGN_CLICKS = [
+  ['fr-vs-leader', 1, [['kill-agent', 'store:3'], ['kill-agent'], ['cut-agent'], ['cut-agent']]],
+  ['capture-joins', 4.3, [['move-span'], ['add-capture']]],
+  ['dr-undo', 5.7, [['disaster'], ['roll-back']]],
+  ['ckpt-global-vs-partial', 2.2, [['slow-view', 'view:partial/rich'], ['query'], ['kill-node']]],
+] as const;
+
+for (const [story, fromS, clicks] of DESIGN_CLICKS)
+  test(`the script clicks the buttons of ${story}`, async ({ page }) => {
+    const demo = await demoOn(page, story, { wait: false });
+    const seekTo = (step: number) => demo.seek(`${Math.round(1_000 * fromS) + 100 * step}ms`);
+    for (const [step, [id, ref]] of clicks.entries()) {
+      await seekTo(step);
+      await demo.verb(id, ref);
+    }
+    await seekTo(clicks.length);
+    const script = await expectReplay(page);
+    expect(script.match(/(?<=demo\.(verb|do)\(')[^']+/g)).toEqual(clicks.map(([id]) => id));
+  });
 
 test('a switched rule, production timers and a caption come with the script', async ({ page }) => {
   const demo = await demoOn(page, 'a-store-dies', { at: '1s', wait: false });

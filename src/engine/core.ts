@@ -417,6 +417,16 @@ export class EngineCore implements Omit<
     return frameOf(this.run);
   }
 
+  /** The frame at the time of the command at `index`, before that command. It has no results of checks. */
+  frameBeforeCommand(index: number): Frame {
+    const { commands } = this.document;
+    const { at } = must(commands[index], 'a command');
+    const copy = this.copyAt(at - 1);
+    copy.scenario = { ...copy.scenario, stopWhenDrained: false, commands: commands.slice(0, index) };
+    copy.advance(at, Infinity);
+    return frameOf(copy);
+  }
+
   marks(): readonly TimeAxisMark[] {
     const { marks } = this.analysisHistory.analysis;
     const worded = this.wordedMarks.get(marks) ?? withCaptionText(marks, this.document.beats);

@@ -281,6 +281,10 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     return recorder.isFull ? null : buildMessageFlow(spec, recorder.recording);
   }
 
+  async frameBeforeCommand(index: number): Promise<Frame> {
+    return this.engine.frameBeforeCommand(index);
+  }
+
   async findCaptions(until: SimTime, budgetMs: number): Promise<CaptionTimes> {
     const { engine } = this;
     const finder = this.work.captionFinders.get(engine.doc, [], () => engine.findCaptions());

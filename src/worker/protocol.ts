@@ -200,6 +200,8 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   spaceTime(from: SimTime, to: SimTime, region?: RegionId): Promise<SpaceTimeDiagramData>;
   /** Returns the messages that one command caused. Call again while it returns `pending`. Null if there were too many events to record. */
   flow(spec: MessageFlowSpec, budgetMs: number): Promise<MessageFlow | null | 'pending'>;
+  /** Returns the frame that the page showed when the command at `index` was given, without the results of checks. */
+  frameBeforeCommand(index: number): Promise<Frame>;
   /** Exports a scenario's trace up to the time `until`, as the text of a file for another tool, without touching the loaded run. */
   exportTrace(scenario: ScenarioDoc, until: SimTime, format: TraceFormat): Promise<Result<string>>;
   /** Plays one run of a hunt from start to end, without touching the loaded run. */

@@ -18,6 +18,7 @@ function split(commands: readonly ScenarioCommand[], run: Partial<RunWithUserCom
     isClick,
     continues: true,
     freezes: null,
+    designClicks: new Map(),
     ...run,
   });
   return { script, methods: actions.map(({ verb }) => verb?.method ?? 'do') };

@@ -8,17 +8,17 @@ import {
   unusedTestKey,
 } from '../../scenario/document/test-write.ts';
 import type { JsonObject } from '../../scenario/document/omit-defaults.ts';
+import type { DesignClick } from './design-clicks.ts';
 
 /**
  * Decides which of a run's commands a Playwright demo performs as steps. The remaining commands are part of the scenario that the demo
  * opens.
  */
 
-/** A call of the Playwright driver's method for one of the four main action buttons, with its arguments. */
-export interface DriverActionCall {
-  readonly method: 'split' | 'merge' | 'moveLeader' | 'killCapture';
-  readonly target: JsonObject;
-}
+/** A call of the Playwright driver that clicks one of the four main action buttons, or a design's button. */
+export type DriverActionCall =
+  | { readonly method: 'split' | 'merge' | 'moveLeader' | 'killCapture'; readonly target: JsonObject }
+  | ({ readonly method: 'verb' } & DesignClick);
 
 export interface DemoAction {
   readonly command: ScenarioCommand;
@@ -34,6 +34,8 @@ export interface RunWithUserCommands {
   readonly continues: boolean;
   /** The times at which a merge froze a Region. Null unless the action buttons also send a test write in this run. */
   readonly freezes: readonly SimTime[] | null;
+  /** The commands that a click on a design's button gives. */
+  readonly designClicks: ReadonlyMap<ScenarioCommand, DesignClick>;
 }
 
 /**
@@ -59,7 +61,10 @@ export function splitScriptAndDemoActions(run: RunWithUserCommands): {
     if (isContinueRunCommand(command)) {
       if (continues && next?.at === command.at) given.add(command);
     } else if (isClick(command) && isContinued(index)) {
-      const verb = verbOf(command, run);
+      const click = run.designClicks.get(command);
+      const isWhole = click?.also.every((each) => actions.has(each)) === true;
+      const verb = verbOf(command, run) ?? (isWhole ? ({ method: 'verb', ...click } as const) : null);
+      for (const each of verb?.method === 'verb' ? verb.also : []) actions.delete(each);
       const write = verb === null ? undefined : testWriteOf(command, commands);
       actions.set(command, { command, verb });
       given.add(command);

@@ -1,9 +1,12 @@
+import type { Frame } from '../../model/frame.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { isAddedCaption, captionTimeOf } from '../../scenario/document/captions.ts';
 import { userAddedPredicate, absentCommandPredicate } from '../../scenario/document/commands.ts';
+import { isContinueRunCommand } from '../../scenario/document/continuation.ts';
 import type { CaptionSpec, ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImportedScenario } from '../../scenario/document/imported.ts';
+import { publishedDesignOf } from '../../scenario/library/design-of.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
 import { storyNeedsTestWrite } from '../actions/action-button-verbs.ts';
@@ -13,6 +16,8 @@ import type { ShownRun } from '../state/shown.ts';
 import type { UiState } from '../state/store.ts';
 import { splitScriptAndDemoActions } from './demo-actions.ts';
 import type { DemoPlan } from './demo-script.ts';
+import { designClickFor } from './design-clicks.ts';
+import type { DesignClick } from './design-clicks.ts';
 
 /** If the user has not played the run yet, the demo script plays it for at most this many seconds of video. */
 const UNWATCHED_S = 60;
@@ -20,7 +25,7 @@ const FREEZES_MAX = 1_000;
 
 /** Collects what a Playwright demo of the run on the screen needs. */
 export async function planDemo(
-  engine: Pick<EngineCalls, 'trace'>,
+  engine: Pick<EngineCalls, 'trace' | 'frameBeforeCommand'>,
   run: ShownRun,
   state: UiState,
 ): Promise<DemoPlan> {
@@ -36,9 +41,11 @@ export async function planDemo(
   const refused = new Set(
     marks.flatMap(({ kind, command }) => (kind === 'refused' ? [commands[command ?? -1]] : [])),
   );
+  const isClick = (command: ScenarioCommand) => isVisitors(command) && !refused.has(command);
   const { script, actions } = splitScriptAndDemoActions({
     commands,
-    isClick: (command) => isVisitors(command) && !refused.has(command),
+    isClick,
+    designClicks: isInEngine ? await designClicksIn(engine, scenario, isClick, state) : new Map(),
     continues: !isImportedScenario(scenario),
     freezes: isInEngine && storyNeedsTestWrite(state) ? await freezesIn(engine, newest) : null,
   });
@@ -54,6 +61,37 @@ export async function planDemo(
     endAt: Math.max(endOf(scenario, clicks, playhead, newest), ...captions.map(({ at }) => at)),
     options: theme === 'light' ? {} : { theme },
   };
+}
+
+async function designClicksIn(
+  engine: Pick<EngineCalls, 'frameBeforeCommand'>,
+  scenario: ScenarioDoc,
+  isClick: (command: ScenarioCommand) => boolean,
+  { frame, newest }: UiState,
+): Promise<Map<ScenarioCommand, DesignClick>> {
+  const clicks = new Map<ScenarioCommand, DesignClick>();
+  // RawKV CDC has the four main buttons.
+  if ([null, 'rawkv-cdc'].includes(publishedDesignOf(scenario))) return clicks;
+  for (const [index, command] of scenario.commands.entries()) {
+    const isOfClient = 'txn' in command || command.do === 'put' || isContinueRunCommand(command);
+    if (isOfClient || !isClick(command) || command.at > newest) continue;
+    // A recovery's report and obstacles are results of the checks. Each obstacle says since when it holds, so the present ones serve.
+    const before = {
+      ...(await engine.frameBeforeCommand(index)),
+      recovery: recoveryAfter(scenario.commands.slice(0, index), frame?.recovery ?? null),
+      recoverability: frame?.recoverability ?? null,
+    };
+    const click = designClickFor(scenario, index, before);
+    if (click !== null) clicks.set(command, click);
+  }
+  return clicks;
+}
+
+/** Takes the `present` report of a recovery back to the time when only the `earlier` commands had been given. */
+function recoveryAfter(earlier: readonly ScenarioCommand[], present: Frame['recovery']): Frame['recovery'] {
+  const has = (name: ScenarioCommand['do']) => earlier.some((command) => command.do === name);
+  if (present === null || has('recover') || has('switchover')) return present;
+  return has('disaster') ? { ...present, way: null, phases: [] } : null;
 }
 
 async function freezesIn(engine: Pick<EngineCalls, 'trace'>, before: SimTime): Promise<SimTime[]> {

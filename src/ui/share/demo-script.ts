@@ -142,8 +142,10 @@ function actionSteps({ scenario, actions }: DemoPlan, stop: DemoAction | undefin
       ...(i === opensDock && { keepScript: true }),
       ...(i === stopAt && wouldKeep && { keepScript: false }),
     };
-    const typed = [formatCommandAction(command), ...(Object.keys(keep).length > 0 ? [keep] : [])];
-    const args = verb === null ? typed : [{ ...verb.target, ...keep }];
+    const options = Object.keys(keep).length > 0 ? [keep] : [];
+    let args: (string | JsonObject)[] = [formatCommandAction(command), ...options];
+    if (verb?.method === 'verb') args = [verb.id, ...(verb.ref === null ? [] : [verb.ref]), ...options];
+    else if (verb !== null) args = [{ ...verb.target, ...keep }];
     return {
       at: command.at,
       call: `${verb?.method ?? 'do'}(${args.map((each) => jsLiteral(each)).join(', ')})`,

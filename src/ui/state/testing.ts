@@ -287,6 +287,10 @@ class FakeEngine implements EngineCalls {
     return Promise.reject(new Error('not asked for'));
   }
 
+  frameBeforeCommand(): never {
+    throw new Error('the fake engine keeps no past');
+  }
+
   flow() {
     return Promise.resolve(null);
   }
