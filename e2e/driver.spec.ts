@@ -83,6 +83,7 @@ test('a mistake in a demo is one line, and the demo can go on @full', async ({ p
     ],
     [() => demo.open({ v: 1, id: 'mine', sed: 3 }), /^open: .*sed.*$/],
     [() => demo.select('store-1'), /^select: "store-1" names nothing \(did you mean store:1.*$/],
+    [() => demo.split(2 as never), /^split: expected { region, wait, keepScript }, got 2$/],
     [() => demo.split({ region: 99 }), /^split: "region:99" names nothing.*$/],
     [() => demo.moveLeader({ region: 1, store: 1 }), /^moveLeader: refused: .*lead.*$/],
     [

@@ -13,6 +13,8 @@ import { libraryList } from '../scenario/library/index.ts';
 import { paramOf, routeOf } from '../scenario/link/route.ts';
 import { didYouMean } from '../scenario/nearest-spelling.ts';
 import { linkNameOfChartPoint } from '../scenario/trade-off/plan.ts';
+import { checkArguments, STEP_ARGUMENTS } from './arguments.ts';
+import type { StepName } from './arguments.ts';
 import type { Controls } from './controls.ts';
 import { DemoError, parseMicroseconds, requirePositive, unwrapOrThrow } from './errors.ts';
 import type { LaunchedPage } from './launch.ts';
@@ -45,6 +47,13 @@ export class Demo {
     this.presenter = new Presenter(this.page, manner);
     this.raftide = this.presenter.raftide;
     this.controls = this.presenter.controls;
+    for (const name of Object.keys(STEP_ARGUMENTS) as StepName[]) {
+      const step = Reflect.get(this, name) as (...given: unknown[]) => Promise<unknown>;
+      Reflect.set(this, name, async (...given: unknown[]) => {
+        checkArguments(name, given);
+        return step.apply(this, given);
+      });
+    }
   }
 
   /* ---- what is shown ----------------------------------------------------------------------------------- */
@@ -68,7 +77,7 @@ export class Demo {
     await this.controls.settle();
   }
 
-  async show({ size, ...wanted }: Appearance): Promise<void> {
+  async show({ size, ...wanted }: Appearance = {}): Promise<void> {
     if (size !== undefined) {
       if (this.presenter.recording !== null) throw new DemoError('size: it cannot change during a recording');
       const [width, height] = [
@@ -157,14 +166,8 @@ export class Demo {
     second: EntityRef | ActionOptions = {},
     options: ActionOptions = {},
   ): Promise<string> {
-    if (typeof id !== 'string')
-      throw new DemoError(`verb: expected an id such as "split", got ${JSON.stringify(id)}`);
     const step = `verb ${id}`;
     if (typeof second === 'string') return this.presenter.clickVerb(step, id, [second], null, options);
-    if (typeof second !== 'object')
-      throw new DemoError(
-        `${step}: expected a reference such as "region:3", or options, got ${JSON.stringify(second)}`,
-      );
     return this.presenter.clickVerb(step, id, [], null, { ...second, ...options });
   }
 
@@ -264,8 +267,6 @@ export class Demo {
    * `play` and `waitFor` then stay in the lesson.
    */
   async press(words: string | RegExp): Promise<string> {
-    if (typeof words !== 'string' && !(words instanceof RegExp))
-      throw new DemoError(`press: expected words such as "Kill store 1", got ${JSON.stringify(words)}`);
     const step = `press ${quoted(words)}`;
     await this.raftide.pause();
     await this.caption(null);
@@ -309,10 +310,6 @@ export class Demo {
    * given by the flags of `raftide vary`.
    */
   async vary(flags = ''): Promise<string> {
-    if (typeof flags !== 'string')
-      throw new DemoError(
-        `vary: expected flags such as "--over workload.threads=1,2,4", got ${JSON.stringify(flags)}`,
-      );
     await this.raftide.pause();
     await this.open(await tradeOffLink(unwrapOrThrow('vary', await this.raftide.link()), flags));
     await this.controls.points('vary');
@@ -397,7 +394,7 @@ export class Demo {
     await this.page.screenshot({ path: file, timeout: this.manner.timeoutMs });
   }
 
-  /** Starts recording an `.mp4`, `.webm`, `.gif` or `.webp`. `stopRecording` or `close` writes the file. Needs ffmpeg. */
+  /** Starts recording an `.mp4`, `.webm`, `.gif` or `.webp`. `stopRecording` or `close` writes the file, and prints its path. Needs ffmpeg. */
   async record(file: string, options: VideoOptions = {}): Promise<void> {
     if (this.presenter.recording !== null)
       throw new DemoError('record: a recording is running; call stopRecording first');

@@ -1,6 +1,7 @@
 import process from 'node:process';
 import { paramOf, routeOf } from '../scenario/link/route.ts';
 import { TOOL_PANEL_IDS } from '../scenario/link/viewpoint.ts';
+import { checkArguments } from './arguments.ts';
 import { Demo } from './demo.ts';
 import type { Appearance } from './demo.ts';
 import { DemoError, parseMicroseconds } from './errors.ts';
@@ -32,6 +33,7 @@ export interface DemoOptions extends Appearance, LaunchOptions {
 
 /** Opens a story, a link or a document in a browser, paused. Default: the story view at 1440 × 900. */
 export async function openDemo(run: string | object, options: DemoOptions = {}): Promise<Demo> {
+  checkArguments('openDemo', [run, options]);
   const { at, pace = 1, timeout = '2m', wait = true, ...rest } = options;
   const { url: _url, page: _page, headed: _headed, ...appearance } = rest;
   if (!(Number.isFinite(pace) && pace >= 0))
@@ -66,6 +68,7 @@ export async function runDemo(
   steps: (demo: Demo) => Promise<unknown>,
 ): Promise<void> {
   try {
+    checkArguments('runDemo', [run, options, steps]);
     const demo = await openDemo(run, options);
     try {
       await steps(demo);

@@ -103,6 +103,8 @@ export async function startRecording(page: Page, file: string, options: VideoOpt
         const filter = `fps=${fps},scale=trunc(${width}/2)*2:-2:flags=lanczos,${format.filter}`;
         const input = ['-y', '-v', 'error', '-framerate', String(takenFps), '-i', nameOf('%d')];
         await ffmpeg([...input, '-filter_complex', filter, ...format.args.split(' '), path.resolve(file)]);
+        // Standard output is left to the script.
+        process.stderr.write(`Wrote ${path.resolve(file)}\n`);
       } finally {
         process.off('exit', remove);
         remove();

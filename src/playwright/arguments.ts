@@ -1,0 +1,167 @@
+import { fail, ok } from '../base/result.ts';
+import {
+  choiceValidator,
+  formatArgument,
+  makeValidator,
+  objectValidator,
+  runConditionValidator,
+  wholeNumberValidator,
+} from '../model/arguments.ts';
+import type { Validator } from '../model/arguments.ts';
+import { didYouMean } from '../scenario/nearest-spelling.ts';
+import { DemoError } from './errors.ts';
+
+/**
+ * The arguments that the driver's calls accept. No compiler checks a script in an `.mjs` file, and a step that ignored a mistyped argument
+ * would act on the button's own target.
+ */
+
+type Check = Validator<unknown>;
+
+/** For an argument that the step, or the page, parses itself. */
+const parsedLater: Check = (_, input) => ok(input);
+
+const accepting = (expected: string, isGood: (input: unknown) => boolean): Check =>
+  makeValidator(expected, (input) => (isGood(input) ? true : undefined));
+const optional =
+  (check: Check): Check =>
+  (name, input) =>
+    input === undefined ? ok(input) : check(name, input);
+const text = (expected: string) => accepting(expected, (input) => typeof input === 'string');
+const isObject = (input: unknown): input is object => objectValidator('', input).ok;
+
+/** An optional object with only these fields, each of them optional. */
+function fields(checks: Readonly<Record<string, Check>>): Check {
+  const known = Object.keys(checks);
+  return optional((name, input) => {
+    const expected = `${name}: expected { ${known.join(', ')} }, got`;
+    if (!isObject(input) || input instanceof RegExp) return fail(`${expected} ${formatArgument(input)}`);
+    for (const [field, value] of Object.entries(input)) {
+      const check = Object.hasOwn(checks, field) ? checks[field] : undefined;
+      if (check === undefined)
+        return fail(`${expected} the field ${formatArgument(field)}${didYouMean(field, known)}`);
+      const checked = optional(check)(`${name}: ${field}`, value);
+      if (!checked.ok) return checked;
+    }
+    return ok(input);
+  });
+}
+
+const flag = accepting('true or false', (input) => typeof input === 'boolean');
+const id = wholeNumberValidator(1, 1_000_000_000);
+const ref = text('a reference such as "region:3"');
+const file = text('the name of a file');
+const words = accepting(
+  'words such as "Kill store 1"',
+  (input) => input instanceof RegExp || (typeof input === 'string' && input !== ''),
+);
+const run = accepting(
+  'the id of a story, a link or a document',
+  (input) => typeof input === 'string' || isObject(input),
+);
+const capture = accepting(
+  'a name such as "capture-a"',
+  (input) => typeof input === 'string' && input.startsWith('capture-'),
+);
+
+/** The page parses a condition, but drops the fields that its kind does not have. */
+const condition: Check = (name, input) => {
+  if (typeof input === 'string') return ok(input);
+  const parsed = runConditionValidator(name, input);
+  if (!parsed.ok) return parsed;
+  return fields(Object.fromEntries(Object.keys(parsed.value).map((each) => [each, parsedLater])))(
+    name,
+    input,
+  );
+};
+
+const ACTION = { wait: flag, keepScript: flag };
+const APPEARANCE = {
+  look: parsedLater,
+  theme: parsedLater,
+  size: fields({ width: parsedLater, height: parsedLater }),
+  view: parsedLater,
+  rate: parsedLater,
+};
+const actionOptions = fields(ACTION);
+const demoOptions = fields({
+  at: parsedLater,
+  ...APPEARANCE,
+  pace: parsedLater,
+  timeout: parsedLater,
+  wait: flag,
+  url: text('an address'),
+  page: accepting('a page of Playwright', (input) => isObject(input) && 'goto' in input),
+  headed: flag,
+});
+
+export const STEP_ARGUMENTS = {
+  open: [run],
+  show: [fields(APPEARANCE)],
+  caption: [accepting('a text, or null', (input) => typeof input === 'string' || input === null)],
+  sentence: [],
+  split: [fields({ region: id, ...ACTION })],
+  merge: [fields({ region: id, target: id, ...ACTION })],
+  moveLeader: [fields({ region: id, store: id, ...ACTION })],
+  killCapture: [fields({ capture, ...ACTION })],
+  verb: [
+    text('an id such as "split"'),
+    (name, input) => (isObject(input) ? actionOptions : optional(ref))(name, input),
+    actionOptions,
+  ],
+  messages: [],
+  choose: [ref, words, actionOptions],
+  do: [
+    accepting(
+      'an action such as "kill process=store-1"',
+      (input) => typeof input === 'string' || isObject(input),
+    ),
+    actionOptions,
+  ],
+  select: [ref],
+  selectRange: [parsedLater, parsedLater, fields({ zoom: flag })],
+  flow: [],
+  next: [],
+  why: [],
+  press: [words],
+  isAtLastStop: [],
+  back: [],
+  vary: [optional(text('flags such as "--over workload.threads=1,2,4"'))],
+  point: [
+    accepting('a value such as "5ms"', (input) => typeof input === 'string' || typeof input === 'number'),
+    optional(choiceValidator(['own', 'baseline', 'hlc'])),
+  ],
+  seek: [parsedLater],
+  play: [parsedLater],
+  playTo: [parsedLater],
+  waitFor: [condition],
+  waitForSentence: [words],
+  hold: [parsedLater],
+  picture: [file],
+  record: [file, fields({ width: parsedLater, fps: parsedLater, length: parsedLater })],
+  stopRecording: [],
+  close: [],
+} as const satisfies Readonly<Record<string, readonly Check[]>>;
+
+const CALL_ARGUMENTS = {
+  ...STEP_ARGUMENTS,
+  openDemo: [run, demoOptions],
+  runDemo: [run, demoOptions, accepting('a function with the steps', (input) => typeof input === 'function')],
+} as const;
+
+export type StepName = keyof typeof STEP_ARGUMENTS;
+
+/** Throws a `DemoError` unless a call understands all of `given`. */
+export function checkArguments(call: keyof typeof CALL_ARGUMENTS, given: readonly unknown[]): void {
+  const checks: readonly Check[] = CALL_ARGUMENTS[call];
+  for (const [i, check] of checks.entries()) {
+    const checked = check(call, given[i]);
+    if (!checked.ok) throw new DemoError(checked.error);
+  }
+  const extra = given.slice(checks.length).find((each) => each !== undefined);
+  if (extra === undefined) return;
+  const expected = ['no argument', 'one argument'][checks.length] ?? `at most ${checks.length} arguments`;
+  throw new DemoError(
+    `${call}: expected ${expected}, got ${checks.length > 0 ? 'also ' : ''}${formatArgument(extra)}`,
+  );
+}
