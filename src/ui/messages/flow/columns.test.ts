@@ -44,6 +44,16 @@ test('arrows stay apart if they share no end, are far apart, or have a step or a
   ]);
 });
 
+test('different messages with the same error stay apart, each with its own name', () => {
+  const refusal = (to: number, name: string) =>
+    makeTestMessage(0, 1, to, 'error', { content: { what: 'error', of: ['NotLeader'], name, facts: [] } });
+  expect(wordsOf([refusal(2, 'RawPutResponse'), refusal(3, 'ChangeDataEvent')])).toEqual([
+    'NotLeader',
+    'NotLeader',
+    'done',
+  ]);
+});
+
 test('repeats are counted, and a pause is a wait with its timer', () => {
   const retries = makeTestMessage(101_000, 1, 2, 'cdc.register', { count: 15, timer: 'ticdc.kv-retry' });
   expect(wordsOf([makeTestMessage(1_000, 2, 1, 'no'), retries])).toEqual([

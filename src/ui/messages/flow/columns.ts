@@ -119,8 +119,8 @@ function tellRole({ health, leads, campaigns, isOwner, spans }: MessageFlowRole)
 }
 
 /**
- * Merges arrows into columns. An arrow joins an earlier one with the same label and sender or receiver, but never moves before a step or a
- * message that it follows.
+ * Merges arrows into columns. An arrow joins an earlier one with the same label, real name, and sender or receiver, but never moves before
+ * a step or a message that it follows.
  */
 function joined(events: readonly FlowColumn[]): FlowColumn[] {
   const columns: FlowColumn[] = [];
@@ -133,6 +133,7 @@ function joined(events: readonly FlowColumn[]): FlowColumn[] {
       column.is === 'arrows' &&
       event.is === 'arrows' &&
       column.words === event.words &&
+      column.arrows.every(({ message }) => message.content.name === own?.message.content.name) &&
       event.at - column.at < TOGETHER_US &&
       (column.arrows.every(({ from }) => from === own?.from) ||
         column.arrows.every(({ to }) => to === own?.to));
