@@ -62,10 +62,19 @@ const DESIGNS: readonly (readonly [story: string, at: number, Readonly<Record<st
     'fr-vs-leader',
     0.6 * S,
     {
-      move: MOVE,
+      // Stores 4 to 6 have the learners.
+      move: [200 * MS, ['MsgTimeoutNow', 'append: new term', 'store_[13]->>store_2: ack']],
       'kill-agent': NONE,
       'cut-agent': NONE,
-      split: [100 * MS, ['relay: split \\(MsgBroadcast\\)', 'store_[23]->>store_[56]: append: split']],
+      split: [
+        100 * MS,
+        [
+          'relay: split \\(MsgBroadcast\\)',
+          'store_[23]->>store_[56]: append: split',
+          'append: new term',
+          'store_[23]->>store_1: ack',
+        ],
+      ],
     },
   ],
 ];

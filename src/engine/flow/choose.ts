@@ -30,7 +30,7 @@ export function chooseMessagesToDraw(
   choice.addFirstOfEachLabel(to);
   for (const process of new Set(anchors.map(({ by }) => by))) choice.addNewRoutines(process, to);
   choice.addReplies(to);
-  choice.addCopies();
+  choice.addCopies(subject.learners ?? []);
   choice.addVotes();
   if (testWrite !== undefined) choice.addAttempts(testWrite.key);
   choice.settleErrors();
@@ -231,8 +231,11 @@ class Choice {
     }
   }
 
-  /** For each Raft append that the diagram draws, adds the messages that bring the same entry to the other replicas, and the first ack. */
-  addCopies(): void {
+  /**
+   * For each Raft append that the diagram draws, adds the messages that bring the same entry to the other replicas, and the first ack of a
+   * voter. A learner's ack commits nothing.
+   */
+  addCopies(learners: readonly ProcessId[]): void {
     const appends = this.parts.filter(isAppend);
     for (const entry of new Set(appends.map(entryOf))) {
       const about = this.all.filter((part) => part.raft !== null && entryOf(part) === entry);
@@ -241,7 +244,7 @@ class Choice {
         if (!served.has(copy.to)) this.chosen.add(copy);
         served.add(copy.to);
       }
-      const ack = about.find(isAck);
+      const ack = about.find((part) => isAck(part) && !learners.includes(part.from));
       if (ack !== undefined) this.chosen.add(ack);
     }
   }

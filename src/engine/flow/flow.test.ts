@@ -33,6 +33,7 @@ function flowUpTo(
   );
   const before = stub<MessageFlowRecording['before']>({
     stores: [],
+    peers: [],
     regions: [],
     captures: [],
     processes: PROCESSES,

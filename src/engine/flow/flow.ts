@@ -1,5 +1,6 @@
 import type { MessageFlow, MessageFlowArrow, MessageFlowEvent, MessageFlowSpec } from '../../model/flow.ts';
-import type { ProcessId } from '../../model/ids.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { chooseMessagesOfProcesses, chooseMessagesToDraw } from './choose.ts';
@@ -46,7 +47,8 @@ function flowAlong(
   const { action, from, steps } = spec;
   const { items } = recording;
   const to = lastStepAt(spec);
-  const subject = messageFlowScopeOf(action, own, like);
+  const scope = messageFlowScopeOf(action, own, like);
+  const subject = { ...scope, learners: learnersOf(scope.regions, recording.before) };
   const named = 'process' in action ? (action.process ?? '') : '';
   const target = recording.processes.find(({ id }) => id === named);
   const processes = recording.processes.toSorted((a, b) => laneSortKey(a) - laneSortKey(b));
@@ -103,6 +105,11 @@ function flowAlong(
   }));
   const sent = items.filter((item) => item.sent !== null && item.sent.delivery.sentAt >= from).length;
   return { lanes, arrows, marks, sent };
+}
+
+function learnersOf(regions: readonly RegionId[], { stores, peers }: Frame): ProcessId[] {
+  const learners = peers.filter(({ region, learner }) => learner && regions.includes(region));
+  return stores.filter(({ id }) => learners.some(({ store }) => store === id)).map(({ process }) => process);
 }
 
 /** Collapses repeated messages. Returns each message that is drawn, with the number of messages that it represents. */

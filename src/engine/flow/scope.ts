@@ -1,5 +1,5 @@
 import type { MessageFlowSpec } from '../../model/flow.ts';
-import type { RegionId } from '../../model/ids.ts';
+import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { entitiesNamedIn, valuesAtFieldPath } from './named-entities.ts';
 
@@ -10,6 +10,8 @@ export interface MessageFlowScope {
   readonly key: string | null;
   /** True if the message diagram includes a PD election, in which case each PD member gets its own lane. */
   readonly isPd: boolean;
+  /** The stores whose replicas of those Regions are learners. */
+  readonly learners?: readonly ProcessId[];
 }
 
 /** Returns the trace record of each step of a command; null for a step at the time of the command, or at a time without records. */
