@@ -71,6 +71,9 @@ export interface Frame {
   readonly tables: TablesRow | null;
   readonly streams: readonly StreamRow[];
   readonly workloads: readonly WorkloadRow[];
+  readonly load: LoadRow;
+  /** The changes that each changefeed has yet to write to its target, as of the last sample. Empty unless the run is for the page. */
+  readonly sinkBacklogs: readonly SinkBacklogRow[];
   /** The state of the `reads` workloads; null in a scenario without any. */
   readonly reads: ReadClientsState | null;
   /** The state of the transactions; null in a scenario without a transactional workload. */
@@ -497,6 +500,30 @@ export interface WorkloadRow {
   readonly inFlight: number;
   /** The number of operations that the workload plans; 0 if it is endless. */
   readonly total: number;
+}
+
+export interface WriteRate {
+  /** The raw writes and transactions that are acknowledged in a second. */
+  readonly writesPerS: number;
+  /** The share of the answered attempts that were aborted, from 0 to 1. */
+  readonly abortedShare: number;
+}
+
+/** The factor on the clients' load, and the rate of the last three seconds, as far as they had this factor. */
+export interface LoadRow extends WriteRate {
+  readonly times: number;
+  /** An estimate of the load at × 1, in raw writes a second. A transaction counts as two. */
+  readonly plannedPerS: number;
+}
+
+export interface SinkBacklogRow {
+  readonly changefeed: ChangefeedId;
+  /** The changes since the changefeed's creation that have taken effect, and that neither its sinks have written nor its checkpoint has passed. */
+  readonly changes: number;
+  /** Whether the sinks have written clearly more or fewer changes in the last second than there were new ones. */
+  readonly trend: 'gaining' | 'losing' | 'level';
+  /** The last period in which the checkpoint lagged more than a healthy one does; null without one. `until` is null while it lasts. */
+  readonly late: { readonly from: SimTime; readonly until: SimTime | null } | null;
 }
 
 export interface DownstreamRow {

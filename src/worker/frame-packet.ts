@@ -76,6 +76,8 @@ export const FIELDS_SENT_WHOLE = [
   'recovery',
   'undo',
   'census',
+  'load',
+  'sinkBacklogs',
   'rehearsal',
   'replication',
   'tables',

@@ -11,6 +11,7 @@ import { beginRecoveryCheck } from '../liveness/index.ts';
 import { zoneIds, zoneOfEndpoint } from '../servers/zones.ts';
 import type { ActionHandlers } from './handler.ts';
 import { whyNoProcess, whyNoZone } from './refusals.ts';
+import { setLoad } from './run.ts';
 import { rollBackOpenTxns } from './txn.ts';
 import { isEndless } from '../../scenario/workloads/traits.ts';
 
@@ -61,6 +62,8 @@ export const FAULT_HANDLERS = {
     whyNot: (_, { scenario, standing }) =>
       standing.isContinued || scenario.workload.some(isEndless) ? ['no.endless-load'] : null,
     perform: (_, on) => {
+      // A workload that plans a number of operations would never end without load.
+      if (on.standing.load?.times === 0) setLoad(1, on);
       rollBackOpenTxns(on);
       beginRecoveryCheck(on);
     },

@@ -46,6 +46,8 @@ export interface StateFromCommands {
   demand: PendingRecoveryCheck | null;
   /** True once a `continueRun` command has made the workloads endless. */
   isContinued: boolean;
+  /** The factor of the last `setLoad` command, and its time; null without one. */
+  load: { readonly times: number; readonly since: SimTime } | null;
 }
 
 /** The read-only state that decides whether an action is possible. */

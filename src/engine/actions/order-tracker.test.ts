@@ -159,6 +159,7 @@ const CASES: Readonly<Record<ActionKind, Case | null>> = {
   heal: traced('heal id=f', 'fault.healed', { before: FAULT }),
   reroll: null,
   continueRun: null,
+  setLoad: null,
   hotRegion: null,
   expectRecovery: null,
   dropMessage: null,

@@ -1,12 +1,15 @@
 import { must } from '../../base/assert.ts';
 import { decodeRawKey, encodeRawKey } from '../../model/key.ts';
+import { isReadClient } from '../../model/reads.ts';
 import { type KeyRange, rangeContains } from '../../model/region.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { LIMITS } from '../../scenario/document/limits.ts';
 import { fallbackWorkloadOf, steadyWorkloadsOf } from '../../scenario/workloads/steady.ts';
+import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
-import type { ClientBurst, ClientContinue } from '../../systems/client/index.ts';
-import { FIRST_CLIENT_ID, clientProcesses } from '../servers/clients.ts';
-import type { ActionHandlers } from './handler.ts';
+import type { ClientBurst, ClientContinue, ClientLoad } from '../../systems/client/index.ts';
+import { FIRST_CLIENT_ID, clientActor, clientProcesses } from '../servers/clients.ts';
+import type { ActionContext, ActionHandlers, ActionPreconditionState } from './handler.ts';
 import { ADMIN_MESSAGE_BYTES, tell } from './orders.ts';
 import { whyProcessIsNotUp, whyPdIsUnavailable } from './refusals.ts';
 import { regionKnownToPd } from './regions.ts';
@@ -21,8 +24,22 @@ export const RUN_ACTION_HANDLERS = {
     perform: (_, { scenario, world, standing, progress }) => {
       standing.isContinued = true;
       progress.makeEndless();
-      continueWorkloadsForever(scenario, world);
+      tellClientsTheirLoad({ scenario, world, standing });
     },
+  },
+  setLoad: {
+    whyNot: ({ times }, { world, standing }) => {
+      if (standing.lost) return ['no.upstream-left'];
+      if (standing.demand !== null) return ['no.recovery-demanded'];
+      const threads = writingClients(world).reduce(
+        (sum, each) => sum + clientActor(each).threadsAt(times),
+        0,
+      );
+      return times > 1 && threads > LIMITS.threads
+        ? ['no.load-threads', times, threads, LIMITS.threads]
+        : null;
+    },
+    perform: ({ times }, on) => setLoad(times, on),
   },
   hotRegion: {
     whyNot: ({ region: id }, { world, standing }) => {
@@ -59,8 +76,24 @@ function prefixIn(range: KeyRange): string | undefined {
   );
 }
 
-/** Tells every running client to continue its load without end. A client that was told before ignores the message. */
-export function continueWorkloadsForever(scenario: ScenarioDoc, world: World): void {
+export function setLoad(times: number, on: ActionContext): void {
+  on.standing.load = { times, since: on.world.now };
+  tellClientsTheirLoad(on);
+}
+
+/** Tells every running client what the commands so far have made of its load. A client that was told before ignores that. */
+export function tellClientsTheirLoad({ scenario, world, standing }: ActionPreconditionState): void {
+  if (standing.isContinued) continueWorkloadsForever(scenario, world);
+  if (standing.load === null) return;
+  const order: ClientLoad = { kind: 'client.load', bytes: ADMIN_MESSAGE_BYTES, times: standing.load.times };
+  for (const { id, health } of writingClients(world)) if (health === 'up') tell(id, order, world);
+}
+
+function writingClients(world: World): Process[] {
+  return clientProcesses(world).filter(({ id }) => !isReadClient(id));
+}
+
+function continueWorkloadsForever(scenario: ScenarioDoc, world: World): void {
   const workloads = steadyWorkloadsOf(scenario);
   for (const { id, health } of clientProcesses(world)) {
     const added = id === FIRST_CLIENT_ID ? fallbackWorkloadOf(scenario) : null;

@@ -50,6 +50,7 @@ import { TransactionMeter } from './transactions.ts';
 import { RunTotals } from './totals.ts';
 import { tsLagUs, pdTimeUs } from '../run/monitors.ts';
 import type { EffectiveWrite } from './write-tracker.ts';
+import { SinkBacklogs } from './sink-backlogs.ts';
 import { WriteTracker } from './write-tracker.ts';
 import type { ReaderTotals } from '../reads/index.ts';
 import { SketchedTimeSeries } from '../figures/observations.ts';
@@ -95,6 +96,8 @@ export class RunAnalysis {
   private readonly freshness: CrossZoneLagMeter;
   readonly losses: DisasterLosses;
   private readonly writes: WriteTracker;
+  /** Sampled only for the web UI. */
+  private readonly backlogs: SinkBacklogs;
   /**
    * When each upstream write took effect, keyed by its timestamp, in order of effect. A write is removed once the downstream cluster has
    * it, or every checkpoint has passed it.
@@ -147,6 +150,7 @@ export class RunAnalysis {
         changefeedWithRedo(scenario)?.id,
       );
       this.writes = new WriteTracker();
+      this.backlogs = new SinkBacklogs(basis);
       return;
     }
     this.streams = from.streams?.clone() ?? null;
@@ -158,6 +162,7 @@ export class RunAnalysis {
     this.alerts = from.alerts.clone();
     this.losses = from.losses.clone(basis);
     this.writes = from.writes.clone();
+    this.backlogs = new SinkBacklogs(basis, from.backlogs);
     this.marks = from.marks;
     this.incidents = from.incidents;
     this.length = from.length;
@@ -183,6 +188,7 @@ export class RunAnalysis {
     this.streams?.observe(at, event);
     this.transactions.observe(record, this.judges.basis.txns);
     if (this.forPage) this.heat.observe(event);
+    this.backlogs.observe(record);
     if (this.scenario.cluster.recovery !== null) {
       this.writes.observe(event, (write) => this.onEffective(write, at));
       this.losses.observe(at, event);
@@ -202,6 +208,7 @@ export class RunAnalysis {
       comparison: judges.comparison(now),
       targets: judges.targets(),
       arrivals: judges.arrivals(now),
+      backlogs: this.backlogs.rows,
       tables: judges.tables(),
       alerts: alerts.firing,
       alertGauges: alerts.gauges,
@@ -237,6 +244,7 @@ export class RunAnalysis {
       this.alerts.sample(world, this.collector);
     }
     if (this.forPage) {
+      this.backlogs.sample(run);
       const pdNowUs = pdTimeUs(world);
       this.heat.sample(now, (ts) => Math.max(0, tsLagUs(pdNowUs, ts)) / US_PER_MS);
     }

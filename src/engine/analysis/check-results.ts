@@ -1,6 +1,6 @@
 import type { TargetBacklog, KeyComparison, TargetComparison, Violation } from '../../checks/index.ts';
 import type { ImportedRegionCounts } from '../../model/imported-counts.ts';
-import type { AlertGauge, AlertRow, CheckRow, TablesRow } from '../../model/frame.ts';
+import type { AlertGauge, AlertRow, CheckRow, SinkBacklogRow, TablesRow } from '../../model/frame.ts';
 import type { Recoverability } from '../../model/recovery.ts';
 import type { RecoveryReport } from '../../model/report.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -19,6 +19,7 @@ export interface CheckResults {
   /** How the data that changefeeds wrote to other systems compares with the upstream's. */
   readonly targets: readonly TargetComparison[];
   readonly arrivals: readonly TargetBacklog[];
+  readonly backlogs: readonly SinkBacklogRow[];
   readonly tables: Omit<TablesRow, 'submitted'> | null;
   readonly alerts: readonly AlertRow[];
   readonly alertGauges: readonly AlertGauge[];
@@ -36,6 +37,7 @@ const NOTHING: Omit<CheckResults, 'checks'> = {
   comparison: null,
   targets: [],
   arrivals: [],
+  backlogs: [],
   gaveUp: null,
   isRecoveringUnsafely: false,
   tables: null,

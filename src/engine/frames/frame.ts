@@ -8,6 +8,7 @@ import { sinkTargetRows } from '../servers/targets.ts';
 import type {
   ChangefeedRow,
   Frame,
+  LoadRow,
   PeerRow,
   ProcessRow,
   RegionRow,
@@ -16,7 +17,7 @@ import type {
 } from '../../model/frame.ts';
 import { initialTables } from '../../model/catalogue.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
-import { describeBoundary, encodeRawKey } from '../../model/key.ts';
+import { describeBoundary } from '../../model/key.ts';
 import type { KeyRange, Region } from '../../model/region.ts';
 import { isVoter, rangesOverlap } from '../../model/region.ts';
 import { RegionTable } from '../../model/region-table.ts';
@@ -50,6 +51,9 @@ import { pendingTimersAndQuorums } from './waits.ts';
 import { hasReadWorkloads, hasTransactions } from '../../scenario/workloads/traits.ts';
 import { whyActionIsImpossible } from '../actions/index.ts';
 import { undoProgressOf } from '../recovery/index.ts';
+import { plannedWritesPerS } from '../../scenario/workloads/planned-rate.ts';
+import { writeRateOf } from '../run/write-rate.ts';
+import { changefeedRange } from '../run/changefeed-range.ts';
 import { followerRelayRowOf } from './relaying.ts';
 
 /** Builds the snapshot of a run that the UI draws (a frame) at the current time: plain rows, made from each server's status. */
@@ -95,6 +99,8 @@ export function frameOf(run: Run): Frame {
         ? []
         : markLateViews(streamRows(scenario, world), outcome.delivery),
     workloads: clientActors(world).flatMap((client) => client.status()),
+    load: loadOf(run),
+    sinkBacklogs: standing.backlogs,
     reads: hasReadWorkloads(scenario) ? readClientsStateOf(run, present) : null,
     transactions: hasTransactions(scenario) ? transactionsForFrame(world) : null,
     downstream: standing.comparison === null ? null : { ...standing.comparison, drained: watch.rest.drained },
@@ -124,6 +130,14 @@ export function frameOf(run: Run): Frame {
             usdPerMonth: usdPerMonth(sent.acrossZonesPerS, scenario),
             ...(relayed && { relaying: followerRelayRowOf(world, relayed) }),
           },
+  };
+}
+
+export function loadOf({ scenario, conductor: { load }, watch }: Run): LoadRow {
+  return {
+    times: load?.times ?? 1,
+    plannedPerS: plannedWritesPerS(scenario),
+    ...writeRateOf(watch.writeTotals, load?.since ?? 0),
   };
 }
 
@@ -344,28 +358,6 @@ function causeOver(region: KeyRange, waiting: ReadonlyMap<string, Cause>, run: R
     if (range !== null && rangesOverlap(region, range)) return cause;
   }
   return null;
-}
-
-/** Returns the key range with which a changefeed was last created, by a command or by the document; null if it never was. */
-function changefeedRange(id: string, { scenario, conductor }: Run): KeyRange | null {
-  const created = scenario.commands
-    .slice(0, conductor.executed)
-    .flatMap((command, i) =>
-      command.do === 'createChangefeed' &&
-      command.changefeed === id &&
-      !conductor.refusals.some((refusal) => refusal.id === `c${i + 1}`)
-        ? command
-        : [],
-    );
-  const spec = created.at(-1) ?? scenario.cluster.changefeeds.find((each) => each.id === id);
-  return spec === undefined ? null : encodedRange(spec.startKey ?? '', spec.endKey ?? '');
-}
-
-function encodedRange(startKey: string, endKey: string): KeyRange {
-  return {
-    startKey: startKey === '' ? '' : encodeRawKey(startKey),
-    endKey: endKey === '' ? '' : encodeRawKey(endKey),
-  };
 }
 
 /* ---- the other servers ------------------------------------------------------------------------------------ */

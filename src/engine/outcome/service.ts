@@ -81,6 +81,9 @@ export class WriteAvailabilityMeter {
   refusals: readonly WriteRefusalPeriod[] = [];
   /** The attempts that took longer than network distance explains, but were answered without a gap in service. */
   slow = 0;
+  /** The attempts that were acknowledged, and those that were aborted. */
+  acked = 0;
+  aborted = 0;
   private answered = 0;
   /** The aborted attempts that another followed. */
   private restarts = 0;
@@ -275,6 +278,8 @@ export class WriteAvailabilityMeter {
   clone(): WriteAvailabilityMeter {
     const copy = new WriteAvailabilityMeter(this.patience, this.isServedByDatabase, this.outages.clone());
     copy.events = this.events;
+    copy.acked = this.acked;
+    copy.aborted = this.aborted;
     copy.answered = this.answered;
     copy.restarts = this.restarts;
     copy.slowestUs = this.slowestUs;
@@ -391,6 +396,7 @@ export class WriteAvailabilityMeter {
     this.open.delete(request);
     // Leave a write that fails at once out of the latencies, where it would look fast.
     if (isAnswered || tookUs > this.patience.waitsUs) this.ended.add(tookUs);
+    if (how === 'acked' || how === 'aborted') this[how]++;
     if (isAnswered) this.answered++;
     else this.failed++;
     if (tookUs > this.patience.waitsUs) {

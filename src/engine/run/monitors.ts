@@ -21,6 +21,7 @@ import { RunProgress } from './progress.ts';
 import { PublishedResolvedTs } from './published-resolved-ts.ts';
 import { TrafficRates } from './rates.ts';
 import { updateRehearsalOnRecord, type PlanRehearsalState, INITIAL_REHEARSAL_STATE } from './rehearsal.ts';
+import { NO_WRITES_YET, withWriteTotals } from './write-rate.ts';
 
 const BLOCKED_KEPT = 16;
 
@@ -53,6 +54,8 @@ export class RunMonitors {
   readonly sinks: Map<ChangefeedId, string>;
   /** The locks that clients ran into last, oldest first. The list is replaced, never mutated. */
   blocked: readonly { readonly key: string; readonly lockTs: Ts }[] = [];
+  /** The newest samples of the clients' writes. The list is replaced, never mutated. */
+  writeTotals = NO_WRITES_YET;
   /** The lags at the last sample. */
   private sampled: ChangefeedLagSample = { resolvedUs: -1, checkpointUs: -1 };
 
@@ -87,6 +90,7 @@ export class RunMonitors {
       this.rest = from.rest;
       this.sinks = new Map(from.sinks);
       this.blocked = from.blocked;
+      this.writeTotals = from.writeTotals;
       this.sampled = from.sampled;
     }
   }
@@ -126,6 +130,8 @@ export class RunMonitors {
   sample(world: World): void {
     if (this.forPage) this.rates.sample(world);
     this.service.sample(world);
+    const { acked, aborted } = this.service;
+    this.writeTotals = withWriteTotals(this.writeTotals, { at: world.now, acked, aborted });
     const pdNowUs = pdTimeUs(world);
     let resolvedUs = -1;
     let checkpointUs = -1;

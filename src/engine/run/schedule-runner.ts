@@ -13,7 +13,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { ChangefeedSpec, ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import type { World } from '../../sim/world.ts';
 import { specOfChangefeed } from '../../systems/ticdc/index.ts';
-import { continueWorkloadsForever } from '../actions/run.ts';
+import { tellClientsTheirLoad } from '../actions/run.ts';
 import { dropAnsweredProbes } from '../liveness/index.ts';
 import { advanceFailover, updateFailoverOnRecord } from '../recovery/index.ts';
 import type { Failover } from '../recovery/index.ts';
@@ -70,7 +70,8 @@ export class ScheduleRunner implements StateFromCommands {
   failover: Failover | null = null;
   demand: StateFromCommands['demand'] = null;
   isContinued = false;
-  /** When to tell new or restarted clients that `continueRun` has made their load endless; Infinity if none needs telling. */
+  load: StateFromCommands['load'] = null;
+  /** When to tell new or restarted clients what `continueRun` and `setLoad` have made of their load; Infinity if none needs telling. */
   private loadsDueAt = Infinity;
   private awaited: readonly Awaited[];
   private churns: RegionChurn[];
@@ -93,6 +94,7 @@ export class ScheduleRunner implements StateFromCommands {
       this.failover = from.failover;
       this.demand = from.demand;
       this.isContinued = from.isContinued;
+      this.load = from.load;
       this.loadsDueAt = from.loadsDueAt;
       this.awaited = from.awaited;
       this.churns = from.churns.map((churn) => churn.clone());
@@ -127,7 +129,7 @@ export class ScheduleRunner implements StateFromCommands {
     if (event.kind === 'ddl.done')
       this.jobs = this.jobs.map((job) => (job.version === event.version ? { ...job, ts: event.ts } : job));
     const hasEndedOrder = this.orders.hear(event, at);
-    const mayHaveNewClient = this.isContinued && event.kind.startsWith('process.');
+    const mayHaveNewClient = (this.isContinued || this.load !== null) && event.kind.startsWith('process.');
     if (mayHaveNewClient) this.loadsDueAt = at;
     return (
       this.followWorkloads(progress, at) || hasEndedOrder || mayHaveNewClient || this.failover !== failover
@@ -181,7 +183,7 @@ export class ScheduleRunner implements StateFromCommands {
     };
     if (this.loadsDueAt <= now) {
       this.loadsDueAt = Infinity;
-      world.external(() => continueWorkloadsForever(scenario, world));
+      world.external(() => tellClientsTheirLoad(this.situation(scenario, world)));
       return;
     }
     const due = this.awaited.find((entry) => entry.dueAt <= now);

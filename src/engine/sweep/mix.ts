@@ -50,7 +50,7 @@ const GROUPS = [
 ].map((group) => ACTION_KINDS.filter((kind) => kind in group));
 /** The kinds of action that a real operator can take, which excludes those that only control the simulation. */
 const OPERATIONS = ACTION_KINDS.filter(
-  (kind) => !['reroll', 'expectRecovery', 'continueRun', 'hotRegion'].includes(kind),
+  (kind) => !['reroll', 'expectRecovery', 'continueRun', 'setLoad', 'hotRegion'].includes(kind),
 );
 const SINGLE_KINDS = 8;
 

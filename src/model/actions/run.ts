@@ -3,7 +3,7 @@ import { US_PER_MS, US_PER_S } from '../time.ts';
 import type { TranslationsFor } from '../words/statement.ts';
 import { declareAction, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
-/** Actions that act on the simulation rather than on a server: continuing a run, and adding load. */
+/** Actions that act on the simulation rather than on a server: continuing a run, and changing its load. */
 export const RUN_ACTIONS = {
   continueRun: declareAction({
     words: 'Keep the run going past its end, under its steady load. A run without a load gets a light one.',
@@ -18,6 +18,16 @@ export const RUN_ACTIONS = {
     says: () => ['do.continue-run'],
     example: 'continueRun',
     source: 'RaftScope, “state.js”, whose run has no end',
+  }),
+  setLoad: declareAction({
+    words:
+      'Run the workloads at a multiple of their planned rate, with shorter pauses and more threads. The factor replaces the last one, and outlives a restart of a client. Readers and hot Regions keep their own rate.',
+    params: {
+      times: rangeParam('number', 0, 100, 'the factor: 1 is the load of the document, and 0 is none'),
+    },
+    says: ({ times }) => ['do.set-load', times],
+    example: 'setLoad times=10',
+    source: 'YCSB, the options “-target” and “-threads”',
   }),
   hotRegion: declareAction({
     words: 'Make a Region hot: for a while, a client also writes to 16 raw keys at its start.',
@@ -34,11 +44,13 @@ export const RUN_ACTIONS = {
 
 export type RunActionSentences = {
   'do.continue-run': [];
+  'do.set-load': [times: number];
   'do.hot-region': [region: RegionId, perSecond: number, forUs: number];
 };
 
 export const runActionWords: TranslationsFor<RunActionSentences> = {
   'do.continue-run': 'keep the run going',
+  'do.set-load': (times) => (times === 0 ? 'stop the load' : `set the load to × ${times}`),
   'do.hot-region': (region, perSecond, forUs) =>
     `make Region ${region} hot with ${perSecond} writes a second for ${forUs / US_PER_S} s`,
 };

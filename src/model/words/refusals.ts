@@ -162,6 +162,7 @@ export type RefusalSentences = {
 
   'no.run-left': [];
   'no.raw-keys-in': [region: RegionId];
+  'no.load-threads': [times: number, threads: number, max: number];
   'no.continued': [];
   'no.recovery-demanded': [];
   'no.endless-load': [];
@@ -381,6 +382,8 @@ export const refusalWords: TranslationsFor<RefusalSentences & ExpectationSentenc
   'no.endless-load': 'a workload never ends, so the run cannot settle; give it an endAtUs',
   'no.raw-keys-in': (region) =>
     `this load writes raw keys, and Region ${region} has no room for them: it holds table rows, or is too narrow`,
+  'no.load-threads': (times, threads, max) =>
+    `× ${times} would take ${threads} client threads, and a run has at most ${max}`,
   'no.continued': 'the run has already been continued',
   'no.recovery-demanded': 'expectRecovery is waiting for the load to end',
   'no.run-left': 'the run has ended; go back to change what happens',

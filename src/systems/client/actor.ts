@@ -19,7 +19,7 @@ import { awaitedLocks } from '../tikv-client/txn/work.ts';
 import { burstSpec, isBurst } from './burst.ts';
 import { DdlQueue, transactionOf } from './ddl-queue.ts';
 import type { JobTimer } from './ddl-queue.ts';
-import type { ClientBurst, ClientContinue, ClientDo, ClientStatement, SubmitDdl } from './msg.ts';
+import type { ClientBurst, ClientContinue, ClientDo, ClientLoad, ClientStatement, SubmitDdl } from './msg.ts';
 import type { Ending, OperationHost } from './operation.ts';
 import { operationOf } from './operations/index.ts';
 import { namedTxn, scriptOf, skipStatement } from './operations/named-txn.ts';
@@ -29,7 +29,7 @@ import type { ClientOptions, ClientTotals } from './options.ts';
 import { ONE_OFF } from './slot.ts';
 import type { OpSpec, Slot } from './slot.ts';
 import { Slots } from './slots.ts';
-import { rest, resume, step } from './threads.ts';
+import { begin, rest, resume, setFactor, step } from './threads.ts';
 import type { ThreadHost, ThreadTimer } from './threads.ts';
 import type { Caller, ClientHost } from '../tikv-client/caller.ts';
 import { TikvClient } from '../tikv-client/client.ts';
@@ -186,13 +186,18 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return this.tikv.pdMember;
   }
 
-  /** Some thread of a workload has not made its last move. */
+  /** Some thread of a workload has not made its last move, and its load is not switched off. */
   get hasWorkLeft(): boolean {
-    return this.workloads.some(({ active }) => active > 0);
+    return this.workloads.some(({ active, times }) => active > 0 && times > 0);
   }
 
   get threads(): number {
-    return this.workloads.reduce((sum, { threads }) => sum + threads, 0);
+    return this.workloads.reduce((sum, { threads, activeAdded }) => sum + threads + activeAdded, 0);
+  }
+
+  /** The number of threads that it would have under this factor on its load. */
+  threadsAt(times: number): number {
+    return this.workloads.reduce((sum, each) => sum + each.threadsAt(isBurst(each.id) ? 1 : times), 0);
   }
 
   /** How long those waited that were given up, and those that still wait. */
@@ -227,6 +232,8 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
       for (const workload of this.workloads) workload.stopped = true;
     } else if (message.kind === 'client.continue') {
       this.onContinue(message as ClientContinue, ctx);
+    } else if (message.kind === 'client.load') {
+      this.onLoad(message as ClientLoad, ctx);
     } else if (message.kind === 'client.burst') {
       this.addWorkload(burstSpec(message as ClientBurst, this.workloads.length, ctx.monotonicUs()), ctx);
     } else this.tikv.receive(from, message, this, ctx);
@@ -242,7 +249,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
         this.onPhase(due.workload, ctx);
         return;
       case 'client.next':
-        this.onNext(this.slots.get(due.slot), ctx);
+        this.onNext(this.slots.get(due.slot), due.changes, ctx);
         return;
       case 'client.slept': {
         const slot = this.slots.get(due.slot);
@@ -302,25 +309,29 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     next.ddl = this.ddl.afterCrash();
     next.workloads = this.workloads.map((workload) => workload.anew(this.run + 1));
     for (const workload of next.workloads) if (isBurst(workload.id)) workload.active = 0;
-    next.slots = this.slots.afterCrash();
+    // The threads begin anew; nobody knows what became of one-off operations.
+    next.slots = new Slots();
+    next.workloads.forEach(({ threads }, owner) => next.slots.addThreads(owner, threads));
     return next;
   }
 
   /* ---- workloads ----------------------------------------------------------------------------------- */
 
   private onBegin(index: number, ctx: ActorContext): void {
-    const now = ctx.monotonicUs();
-    for (const slot of this.slots.ofWorkload(index)) {
-      const workload = this.workload(slot);
-      slot.dueUs = now;
-      if (workload.spread) rest(slot, workload, this, ctx);
-      else step(slot, workload, this, ctx);
-    }
+    const workload = must(this.workloads[index], 'workload');
+    begin(this.slots.extendedTo(index, workload.threadsAt(workload.times)), workload, this, ctx);
+  }
+
+  /** A burst keeps the rate that it was given. */
+  private onLoad({ times }: ClientLoad, ctx: ActorContext): void {
+    for (const [index, workload] of this.workloads.entries())
+      if (!isBurst(workload.id) && workload.times !== times)
+        setFactor(times, this.slots.extendedTo(index, workload.threadsAt(times)), workload, this, ctx);
   }
 
   private addWorkload(spec: WorkloadSpec, ctx: ActorContext): void {
     const index = this.workloads.length;
-    const place = { firstThread: this.threads, run: this.run, tables: this.options.tables };
+    const place = { firstThread: this.threadsAt(1), run: this.run, tables: this.options.tables };
     this.workloads.push(makeWorkload(spec, place));
     this.slots.addThreads(index, spec.threads);
     this.onBegin(index, ctx);
@@ -343,8 +354,9 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     resume(this.slots.ofWorkload(this.workloads.indexOf(workload)), workload, this, ctx);
   }
 
-  private onNext(slot: Slot, ctx: ActorContext): void {
-    step(slot, this.workload(slot), this, ctx);
+  private onNext(slot: Slot, changes: number, ctx: ActorContext): void {
+    const workload = this.workload(slot);
+    if (changes === workload.changes) step(slot, workload, this, ctx);
   }
 
   private onPhase(index: number, ctx: ActorContext): void {
@@ -353,7 +365,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     workload.meeting = 0;
     if (workload.loadsFirst)
       ctx.trace({ kind: 'workload.loaded', client: this.process, workload: workload.id });
-    for (const slot of this.slots.ofWorkload(index)) {
+    for (const slot of this.slots.ofWorkload(index).slice(0, workload.threads)) {
       slot.dueUs = ctx.monotonicUs();
       step(slot, workload, this, ctx);
     }

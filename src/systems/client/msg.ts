@@ -35,6 +35,12 @@ export interface ClientContinue extends Message {
   readonly added: WorkloadSpec | null;
 }
 
+/** The workloads run at `times` their planned rate, also after a restart. */
+export interface ClientLoad extends Message {
+  readonly kind: 'client.load';
+  readonly times: number;
+}
+
 /** Extra writes to a few keys with this prefix. A crash of the client ends them. */
 export interface ClientBurst extends Message {
   readonly kind: 'client.burst';

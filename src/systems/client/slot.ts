@@ -25,6 +25,8 @@ export class Slot {
   dueUs = 0;
   /** The thread has made its last move. */
   isDone = false;
+  /** The thread waits for the timer of its next move. */
+  isResting = false;
 
   busy = false;
   /** Its operation is open, and waits for nothing but the application's next statement. */
@@ -58,6 +60,7 @@ export class Slot {
     copy.made = this.made;
     copy.dueUs = this.dueUs;
     copy.isDone = this.isDone;
+    copy.isResting = this.isResting;
     copy.busy = this.busy;
     copy.isIdle = this.isIdle;
     copy.isBackground = this.isBackground;

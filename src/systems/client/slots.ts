@@ -41,6 +41,13 @@ export class Slots {
     }
   }
 
+  /** Returns at least `threads` threads of a workload. Those that it lacked are done, until they are resumed. */
+  extendedTo(owner: number, threads: number): readonly Slot[] {
+    for (let thread = this.ofWorkload(owner).length; thread < threads; thread++)
+      this.slots.push(Object.assign(new Slot(this.slots.length, owner, thread), { isDone: true }));
+    return this.ofWorkload(owner);
+  }
+
   takeOneOff(): Slot {
     const index = this.free.pop();
     if (index !== undefined) return this.get(index);
@@ -58,14 +65,5 @@ export class Slots {
     copy.slots = this.slots.map((slot) => slot.clone());
     copy.free = this.free.slice();
     return copy;
-  }
-
-  /** The threads begin anew; nobody knows what became of one-off operations. */
-  afterCrash(): Slots {
-    const next = new Slots();
-    next.slots = this.slots
-      .filter((slot) => slot.owner !== ONE_OFF)
-      .map((slot, index) => new Slot(index, slot.owner, slot.thread));
-    return next;
   }
 }

@@ -1,4 +1,5 @@
 import type { Rng } from '../../base/rng.ts';
+import { US_PER_MS } from '../../model/time.ts';
 import type { ActorContext } from '../../sim/actor.ts';
 import type { OpSpec, Slot } from './slot.ts';
 import type { Workload } from './workload.ts';
@@ -12,12 +13,16 @@ export interface ThreadHost {
 export type ThreadTimer =
   /** All threads have met, and the pause is over. */
   | { readonly kind: 'client.phase'; readonly workload: number }
-  /** A thread's next operation is due. */
-  | { readonly kind: 'client.next'; readonly slot: number };
+  /** A thread's next operation is due, unless its workload's factor has had more `changes` since. */
+  | { readonly kind: 'client.next'; readonly slot: number; readonly changes: number };
+
+/** How often an idle thread looks whether its workload is prepared, or over. */
+const IDLE_US = 100 * US_PER_MS;
 
 /** The thread's next move. */
 export function step(slot: Slot, workload: Workload, host: ThreadHost, ctx: ActorContext): void {
-  const move = workload.next(slot.thread, slot.made, ctx.monotonicUs(), () => rngOf(slot, workload, ctx));
+  slot.isResting = false;
+  const move = workload.moveOf(slot.thread, slot.made, ctx.monotonicUs(), () => rngOf(slot, workload, ctx));
   switch (move.type) {
     case 'op':
       slot.made++;
@@ -30,8 +35,13 @@ export function step(slot: Slot, workload: Workload, host: ThreadHost, ctx: Acto
         ctx.setTimer(workload.meetingUs, timer);
       }
       return;
+    case 'idle':
+      slot.dueUs = ctx.monotonicUs() + IDLE_US;
+      sleep(slot, workload, IDLE_US, ctx);
+      return;
     case 'done':
       slot.isDone = true;
+      if (slot.thread >= workload.threads) workload.activeAdded--;
       workload.active--;
       if (workload.active > 0) return;
       // A timestamp above all that it wrote: whoever compares later knows where it ended.
@@ -46,23 +56,59 @@ export function step(slot: Slot, workload: Workload, host: ThreadHost, ctx: Acto
 export function rest(slot: Slot, workload: Workload, host: ThreadHost, ctx: ActorContext): void {
   const now = ctx.monotonicUs();
   slot.dueUs = workload.nextDueUs(slot.dueUs, now, () => rngOf(slot, workload, ctx));
-  if (slot.dueUs <= now) {
-    step(slot, workload, host, ctx);
-    return;
-  }
-  const timer: ThreadTimer = { kind: 'client.next', slot: slot.index };
-  ctx.setTimer(slot.dueUs - now, timer);
+  if (slot.dueUs <= now) step(slot, workload, host, ctx);
+  else sleep(slot, workload, slot.dueUs - now, ctx);
 }
 
-/** Starts the threads again that have made their last move. */
+function sleep(slot: Slot, { changes }: Workload, us: number, ctx: ActorContext): void {
+  slot.isResting = true;
+  const timer: ThreadTimer = { kind: 'client.next', slot: slot.index, changes };
+  ctx.setTimer(us, timer);
+}
+
+/** Starts a workload's own threads, and those that its factor adds. */
+export function begin(slots: readonly Slot[], workload: Workload, host: ThreadHost, ctx: ActorContext): void {
+  workload.hasBegun = true;
+  for (const slot of slots.slice(0, workload.threads)) {
+    slot.dueUs = ctx.monotonicUs();
+    if (workload.spread) rest(slot, workload, host, ctx);
+    else step(slot, workload, host, ctx);
+  }
+  startAdded(slots, workload, host, ctx);
+}
+
+/** Sets a workload's factor. It holds at once: resting threads draw their pauses again. */
+export function setFactor(
+  times: number,
+  slots: readonly Slot[],
+  workload: Workload,
+  host: ThreadHost,
+  ctx: ActorContext,
+): void {
+  workload.times = times;
+  workload.changes++;
+  for (const slot of slots.filter(({ isResting }) => isResting)) {
+    slot.dueUs = ctx.monotonicUs();
+    rest(slot, workload, host, ctx);
+  }
+  if (workload.hasBegun) startAdded(slots, workload, host, ctx);
+}
+
+function startAdded(slots: readonly Slot[], workload: Workload, host: ThreadHost, ctx: ActorContext): void {
+  if (workload.active > workload.activeAdded) resume(slots.slice(workload.threads), workload, host, ctx);
+}
+
+/** Starts the threads again that have made their last move, as far as the workload's factor needs them. */
 export function resume(
   slots: readonly Slot[],
   workload: Workload,
   host: ThreadHost,
   ctx: ActorContext,
 ): void {
-  const done = slots.filter(({ isDone }) => isDone);
+  const needed = workload.threadsAt(workload.times);
+  const done = slots.filter(({ isDone, thread }) => isDone && thread < needed);
   workload.active += done.length;
+  workload.activeAdded += done.filter(({ thread }) => thread >= workload.threads).length;
   for (const slot of done) {
     slot.isDone = false;
     slot.dueUs = ctx.monotonicUs();

@@ -28,8 +28,8 @@ export function groupMenuActionsByTarget<Row extends { readonly offer: OfferedMe
   let title = '';
   for (const row of rows) {
     const { offer } = row;
-    // A rolling restart affects every store, but is listed under the store that offers it.
-    const isOfServer = offer.action.do === 'rollingRestart' && title !== '';
+    // A rolling restart affects every store, and the load every client, but they are listed under the one that offers them.
+    const isOfServer = ['rollingRestart', 'setLoad'].includes(offer.action.do) && title !== '';
     title = thingOf(offer, frame) ?? (isOfServer ? title : say.palette.groups[offer.group]);
     const [label, name] = shortWordsOf(offer) ?? ['', offer.words];
     const lines = groups.get(title) ?? new Map<string, { name: string; row: Row }[]>();
@@ -63,6 +63,8 @@ function shortWordsOf(offer: OfferedMenuAction): readonly [label: string, name: 
   switch (action.do) {
     case 'hotRegion':
       return offer.asks === 'region' ? null : [lines.load, names.hot];
+    case 'setLoad':
+      return [lines.load, say.load.factor(action.times)];
     case 'splitRegion':
       return [lines.split, isOneClickAction(offer) ? names.middle : names.atKey];
     case 'mergeRegion':

@@ -1,8 +1,10 @@
+import { ACTION_DECLARATIONS } from '../../model/actions/index.ts';
 import { type DraftAction, formatAction } from '../../scenario/actions/index.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import {
   isOneClickAction,
   type OfferedMenuAction,
+  offerFormAction,
   offerOneClickAction as readyOffer,
 } from '../offers/offer.ts';
 import { formEn } from '../strings/en/form.ts';
@@ -74,8 +76,14 @@ export function paletteRowsForActionKinds(
       searchWords: `${also} ${english} ${alsoEnglish}`,
     } as const;
     const whole = formFieldsForAction(draft).length === 0 ? parseAction(draft.do) : null;
-    return whole?.ok === true
-      ? { ...paletteRowForAction(readyOffer('processes', whole.value, title, []), take), ...row }
-      : { ...row, words: `${title} …`, impossible: '', run: () => ask(draft) };
+    if (whole?.ok === true)
+      return { ...paletteRowForAction(readyOffer('processes', whole.value, title, []), take), ...row };
+    const words = `${title} …`;
+    const example = parseAction(ACTION_DECLARATIONS[draft.do].example);
+    const offer = example.ok && offerFormAction('processes', draft, '', words, [], example.value);
+    return {
+      ...{ ...row, words, impossible: '', run: () => ask(draft) },
+      ...(offer && { offer: { ...offer, isAnyOfKind: true } }),
+    };
   });
 }

@@ -13,6 +13,7 @@ export type StoreWarningState = 'leaving' | 'evicted' | 'slow' | 'quota';
 
 /** Returns the states of a store that explain why PD moves leaders or replicas off it, or why the store ends CDC subscriptions. */
 export function storeWarningStates({
+  cluster,
   service,
   health,
   evicted,
@@ -22,7 +23,8 @@ export function storeWarningStates({
   const states: StoreWarningState[] = [];
   if (service === 'Offline') states.push('leaving');
   if (evicted) states.push('evicted');
-  if (health === 'up' && slowScore >= SLOW_SCORE_SHOWN) states.push('slow');
+  // Downstream, no scheduler acts on the score, so it would only repeat the note of the disk's fault.
+  if (cluster === 'upstream' && health === 'up' && slowScore >= SLOW_SCORE_SHOWN) states.push('slow');
   if (cdcQuotaUsed >= QUOTA_SHOWN) states.push('quota');
   return states;
 }

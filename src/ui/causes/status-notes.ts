@@ -204,7 +204,12 @@ function drawnAs(
         words: words.slowLink(briefDuration(says[4])),
       };
     case 'fault.link-lossy':
-      return { icon: 'cut', ends: [says[1], says[2]], isOneWay: says[3] === 'one', words: words.lossy };
+      return {
+        icon: 'cut',
+        ends: [says[1], says[2]],
+        isOneWay: says[3] === 'one',
+        words: words.lossy(says[4] / 10_000),
+      };
     case 'fault.disk-slow':
       return { icon: 'disk', ends: [says[1]], words: words.slowDisk(briefDuration(says[2])) };
     case 'fault.disk-lies':

@@ -27,6 +27,7 @@ import { groupCommandsByUserClick, countUserClicksInEpisode } from './episode.ts
 import type { CommandEpisode } from './episode.ts';
 import { hasHappened } from './command-data.ts';
 import type { CommandNarrationData, ProtocolStep } from './command-data.ts';
+import { catchUpText, harmlessLoadText, loadRatesText } from './load-text.ts';
 import { processLink } from './names.ts';
 import { highlightsOfCommand } from './highlights.ts';
 import type { ActionHighlights } from './highlights.ts';
@@ -172,10 +173,11 @@ function targetsOf(command: ScenarioCommand, { isMine, commands }: CommandEpisod
   ]);
 }
 
-/** Describes what has become of the changefeed span, message, store or transaction that a command acted on. Effects on clients are left out. */
+/** Describes what has become of the load, changefeed span, message, store or transaction that a command acted on. Effects on clients are left out. */
 function newsOf(told: readonly ToldCommand[], { command, evidence }: ToldCommand): string {
   const done = told.filter(({ refusal }) => refusal === null);
   return (
+    (done.at(-1)?.command === command ? loadRatesText(command, evidence) : null) ??
     spanMovedAgainText(command, evidence) ??
     messageRecoveryText(evidence) ??
     addedStoreText(
@@ -313,17 +315,51 @@ function sentenceOf(
   const closed = isClosed && hasMeasuredEffects(evidence.experiment) ? evidence.experiment : null;
   if (hasHappened(reply, evidence) && !isCostly(closed, frame))
     return { ...then(reply.at, reply.words), isOfLastClick: isClosed };
-  if (closed !== null) {
-    const waiting = recovery === null ? stillWaiting(closed, frame, last.command) : null;
-    const at = closed.closedAt ?? now;
-    if (waiting !== null)
-      return then(at, joined(waiting, describeRunWithoutCommands(closed, frame, episode.isMine)), PRESENT);
-    const words = closingSentence(episode, told, opening, closed, frame);
-    return { at, words, tells: problemTopicsOfEffects(closed), isOfLastClick: hasNoFigure(closed, evidence) };
-  }
+  const catchUp = catchUpSentence(episode, told, opening, closed);
+  if (catchUp !== null) return catchUp;
+  if (closed !== null) return measuredSentence(episode, told, opening, closed, recovery !== null);
   if (lasting !== null) return then(evidence.at, lasting, PRESENT);
   const draft = meanwhile(last, recovery !== null);
   return { ...draft, words: joined(opening, draft.words) };
+}
+
+/** Returns the sentence about a repair after which a sink works off its backlog; null for other commands, and while something is stuck. */
+function catchUpSentence(
+  episode: CommandEpisode,
+  told: readonly ToldCommand[],
+  opening: string,
+  closed: MeasuredExperiment | null,
+): Draft | null {
+  const { command, evidence } = must(told.at(-1), 'a command of an episode');
+  const { frame } = evidence;
+  const catchUp = catchUpText(command, evidence);
+  if (catchUp === null || frame.recovery !== null || describeBlockedWait(frame) !== null) return null;
+  const isOver = catchUp.at > evidence.at;
+  // A repair that soon follows its fault shares the sentence, which then says first what the fault cost.
+  const hasBoth = closed !== null && isOver && countUserClicksInEpisode(episode) > 1;
+  const lead = hasBoth ? joined(opening, closingWords(told, closed)) : opening;
+  const isOnlyWait = !isOver && frame.outcome.service.waits.length === 0;
+  return { at: catchUp.at, words: joined(lead, catchUp.words), tells: isOnlyWait ? PRESENT : ['delivery'] };
+}
+
+/** Returns the sentence about commands whose effects have been measured: what still waits, or else what they cost. */
+function measuredSentence(
+  episode: CommandEpisode,
+  told: readonly ToldCommand[],
+  opening: string,
+  closed: MeasuredExperiment,
+  isRecovering: boolean,
+): Draft {
+  const { command, evidence } = must(told.at(-1), 'a command of an episode');
+  const { frame, now } = evidence;
+  const waiting = isRecovering ? null : stillWaiting(closed, frame, command);
+  const at = closed.closedAt ?? now;
+  if (waiting !== null) {
+    const words = joined(waiting, describeRunWithoutCommands(closed, frame, episode.isMine));
+    return { at, words: joined(opening, words), tells: PRESENT };
+  }
+  const words = closingSentence(episode, told, opening, closed, frame);
+  return { at, words, tells: problemTopicsOfEffects(closed), isOfLastClick: hasNoFigure(closed, evidence) };
 }
 
 /**
@@ -422,6 +458,7 @@ function closingWords(told: readonly ToldCommand[], experiment: MeasuredExperime
   const { at, frame, now, isMine, design } = last.evidence;
   if (experiment.isPending && experiment.effects.length + experiment.pair.retries.length === 0)
     return say.story.unfinished((experiment.closedAt ?? now) - at);
+  if (last.command.do === 'setLoad' && !hasCost(experiment)) return harmlessLoadText(last.evidence);
   const alone = told.length === 1;
   const tookUs = alone && last.doneAt !== undefined ? last.doneAt - at : null;
   const tested = alone || !hasCost(experiment) ? testWriteResult(last) : undefined;

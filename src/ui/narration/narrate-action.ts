@@ -298,6 +298,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   reroll: { ...CHOSEN, steps: () => [] },
   expectRecovery: CHOSEN,
   continueRun: CHOSEN,
+  setLoad: { opening: ({ times }) => say.load.did(times), steps: () => [] },
   hotRegion: CHOSEN,
   dropMessage: TAMPERING,
   delayMessage: TAMPERING,

@@ -44,14 +44,11 @@ export function offeredFaultActions(frame: Frame): readonly OfferedMenuAction[] 
     const ends = { from: `az:${a.id}`, to: `az:${b.id}` };
     const words = say.map.link(zoneInSentence(frame, a.id), zoneInSentence(frame, b.id));
     const about = [refTo.link(a.id, b.id)];
+    const withZones = [...about, refTo.zone(a.id), refTo.zone(b.id)];
     offers.push(
-      start(`cut-${a.id}-${b.id}`, 'cut-link', ends, say.offers.cutLink(words), about),
+      start(`cut-${a.id}-${b.id}`, 'cut-link', ends, say.offers.cutLink(words), withZones),
       start(`slow-${a.id}-${b.id}`, 'slow-link', ends, say.offers.slowLink(words), about),
-      asking('slow-link', ends, 'addUs', say.offers.byAmount(say.offers.slowLink(words)), [
-        ...about,
-        refTo.zone(a.id),
-        refTo.zone(b.id),
-      ]),
+      asking('slow-link', ends, 'addUs', say.offers.byAmount(say.offers.slowLink(words)), withZones),
       start(`lossy-${a.id}-${b.id}`, 'lossy-link', ends, say.offers.lossyLink(words), about),
     );
   }

@@ -4,7 +4,36 @@ import { isTableKey } from '../../model/key.ts';
 import { US_PER_S } from '../../model/time.ts';
 import { refTo } from '../base/refs.ts';
 import { say } from '../strings/index.ts';
-import { offerFormAction, type OfferedMenuAction } from './offer.ts';
+import {
+  offerFormAction,
+  offerOneClickAction,
+  type OfferedMenuAction,
+  type OfferedOneClickAction,
+} from './offer.ts';
+
+const FACTORS = [0, 1, 10, 30];
+/** The page computes a run beside the one without the last click, and keeps up with real time to about this load. */
+const PLAYABLE_WRITES_PER_S = 1_000;
+
+export interface OfferedLoad extends OfferedOneClickAction {
+  readonly times: number;
+}
+
+/** Returns the factors on the clients' load. Those that the page cannot play say so; if all higher ones do, the highest playable is added. */
+export function offeredLoadFactors({ load }: Frame): readonly OfferedLoad[] {
+  const most = Math.max(1, Math.floor(PLAYABLE_WRITES_PER_S / Math.max(1, load.plannedPerS)));
+  const factors = [...new Set([...FACTORS, Math.min(most, 10)])].sort((a, b) => a - b);
+  return factors.map((times) => ({
+    ...offerOneClickAction(
+      'processes',
+      { do: 'setLoad', times },
+      say.load.set(times),
+      [refTo.process('client-1')],
+      times > most ? say.load.tooMuch(PLAYABLE_WRITES_PER_S) : '',
+    ),
+    times,
+  }));
+}
 
 /** Returns the actions that put extra load on a Region of raw keys, for the menus of that Region and of the client. */
 export function offeredExtraLoadActions({ regions }: Frame): readonly OfferedMenuAction[] {

@@ -26,6 +26,8 @@ export interface OfferedFormAction extends Common {
   readonly asks: string;
   /** A complete action that the engine checks in place of the incomplete draft. */
   readonly example: Action;
+  /** True if the form leaves every parameter open, so that a refusal counts only if it holds for any values. */
+  readonly isAnyOfKind?: true;
 }
 
 /** The initial state of an action form: a draft action, and the parameter to focus. */

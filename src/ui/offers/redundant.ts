@@ -27,6 +27,8 @@ export function isRedundantAction(offer: OfferedMenuAction, frame: Frame): boole
       return stateOf(action.changefeed) === 'stopped';
     case 'resumeChangefeed':
       return stateOf(action.changefeed) === 'normal';
+    case 'setLoad':
+      return frame.load.times === action.times;
     case 'fault':
       return frame.faults.some(({ id }) => id === action.id);
     case 'moveSpan':

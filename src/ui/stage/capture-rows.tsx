@@ -1,4 +1,4 @@
-import { Fragment } from 'react';
+import { Fragment, useId } from 'react';
 import { nameOfSpan } from '../../model/catalogue.ts';
 import type { CaptureRow, CaptureSpanRow } from '../../model/frame.ts';
 import { zoneCutFault } from '../base/cut-zones.ts';
@@ -9,6 +9,8 @@ import type { Rect } from '../base/geometry.ts';
 import { serverName } from '../base/server-name.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
+import { lateBacklogOf } from '../causes/sink-trouble.ts';
+import { idleCaptureLabels } from './idle-capture.ts';
 import { subscriptionGapLabels, SubscriptionGapOverlay } from './subscription-gaps.tsx';
 import { spanExtentOf } from './render-state.ts';
 import { usePage } from '../state/context.ts';
@@ -125,6 +127,7 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
           </Fragment>
         );
       })}
+      {spans.length === 0 && <IdleNote {...props} lane={lane} capture={capture} />}
       {canMend && lane.h >= 16 && (
         <InlineRepairButton
           frame={frame}
@@ -135,6 +138,25 @@ function Lane({ lane, capture, ...props }: StageRowProps & { lane: Rect; capture
         />
       )}
     </>
+  );
+}
+
+/** Says why a capture's lane is empty. */
+function IdleNote({
+  lane,
+  capture,
+  frame,
+  layout,
+  changefeed,
+}: StageRowProps & { lane: Rect; capture: CaptureRow }) {
+  if (lane.h < 14 || zoneCutFault(frame.faults, capture.az) !== undefined) return null;
+  const widthOf = (text: string) => textWidth(text, labelFont(13.5, layout.unit)) + 18;
+  const text = idleCaptureLabels(frame, capture, changefeed).find((each) => widthOf(each) <= lane.w);
+  if (text === undefined) return null;
+  return (
+    <small className="stage-idle" style={rectStyle({ ...lane, w: widthOf(text) })}>
+      {text}
+    </small>
   );
 }
 
@@ -209,24 +231,29 @@ function Target({ box, ...props }: StageRowProps & { box: Rect }) {
   const found = frame.changefeeds.find(({ id }) => id === changefeed);
   const server = frame.targets.find((row) => row.changefeed === changefeed);
   const name = server?.process ?? (found?.copiesBack === true ? words.firstCluster : words.secondCluster);
-  const [figure, meaning] = targetBarWords(props, props.txns);
-  const hasCause = (changefeedDeliveryOf(frame, changefeed)?.cause ?? null) !== null;
+  const texts = targetBarWords(props, props.txns);
   const ref = server === undefined ? refTo.changefeed(changefeed ?? '') : refTo.process(server.process);
   const tabs = frame.changefeeds.length > 1 ? frame.changefeeds : [];
   const tabsW = Math.min(
     (layout.isCompact ? box.x + box.w : box.w) / 2,
     tabs.reduce((sum, { id }) => sum + 26 + textWidth(id, labelFont(12.5, layout.unit, 600, 12)), 0),
   );
+  const barId = useId();
   return (
     <>
       {!layout.isCompact && (
-        <div className="stage-label" style={rectStyle({ ...box, x: 0, w: box.x })}>
+        <label
+          htmlFor={barId}
+          className="stage-label stage-client"
+          style={rectStyle({ ...box, x: 0, w: box.x })}
+        >
           <b className="truncate">{name}</b>
-        </div>
+        </label>
       )}
       <StageButton
         target={ref}
-        name={`${name}: ${figure}`}
+        id={barId}
+        name={`${name}: ${texts[0]}`}
         className="stage-target"
         hasActions
         state={server?.health ?? 'up'}
@@ -237,18 +264,7 @@ function Target({ box, ...props }: StageRowProps & { box: Rect }) {
         }
         onChoose={showFeed}
       >
-        {layout.isCompact ? (
-          <>
-            <b className="truncate">{name}</b> <b>{figure}</b>
-          </>
-        ) : (
-          <span className="truncate" title={`${figure}${meaning}`}>
-            <b>{figure}</b>
-            {(hasCause ||
-              textWidth(figure + meaning, labelFont(14.5, layout.unit, 600, 12)) + 30 < box.w - tabsW) &&
-              meaning}
-          </span>
-        )}
+        <TargetText {...props} name={name} texts={texts} room={box.w - tabsW} />
       </StageButton>
       {tabs.length > 0 && (
         <fieldset
@@ -271,5 +287,34 @@ function Target({ box, ...props }: StageRowProps & { box: Rect }) {
         </fieldset>
       )}
     </>
+  );
+}
+
+/** The text of the target's bar, as far as it fits into `room`. On a phone, a backlog takes the place of the target's name. */
+function TargetText({
+  name,
+  texts: [figure, meaning, more = ''],
+  room,
+  layout,
+  frame,
+  changefeed,
+}: StageRowProps & { name: string; texts: ReturnType<typeof targetBarWords>; room: number }) {
+  const fits = (text: string) => textWidth(figure + text, labelFont(14.5, layout.unit, 600, 12)) + 30 < room;
+  const backlog = lateBacklogOf(frame, changefeed);
+  const brief = backlog === undefined ? '' : say.backlog.brief(backlog.changes, backlog.trend);
+  if (layout.isCompact)
+    return (
+      <>
+        {brief !== '' && fits(` ${brief}`) ? <span>{brief}</span> : <b className="truncate">{name}</b>}{' '}
+        <b>{figure}</b>
+      </>
+    );
+  const hasCause = (changefeedDeliveryOf(frame, changefeed)?.cause ?? null) !== null;
+  const choices = [meaning + more, ...(more === '' ? [] : [meaning + say.story.stage.waitsFor(brief)])];
+  return (
+    <span className="truncate" title={`${figure}${meaning}${more}`}>
+      <b>{figure}</b>
+      {choices.find(fits) ?? (hasCause && meaning)}
+    </span>
   );
 }

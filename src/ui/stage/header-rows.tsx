@@ -12,6 +12,7 @@ import { shiftsToAvoidLabelOverlap } from './header-labels.ts';
 import type { KeyAxisColumn } from './key-axis.ts';
 import { pdMemberBoxes } from './layout.ts';
 import type { StageLayout } from './layout.ts';
+import { LoadControl, loadControlBox } from './load-control.tsx';
 import { xOfWrite } from './render-state.ts';
 import { say } from '../strings/index.ts';
 import { rectStyle, StageButton } from './stage-button.tsx';
@@ -39,24 +40,30 @@ export function StageHeaderRows(props: StageRowProps) {
 
 function AboveZones(props: StageRowProps) {
   const { layout, frame } = props;
-  const { client, isCompact } = layout;
+  const { client, isCompact, unit } = layout;
   const zone = frame.azs.find(({ id }) => id === frame.processes.find(({ kind }) => kind === 'client')?.az);
   const words = say.story.stage;
+  const where = zone && words.inZone(say.story.inSentence(zoneName(zone)));
+  const w = loadControlBox(layout, frame.load).x;
+  const neededW =
+    18 * unit +
+    textWidth(words.client, labelFont(15, unit, 600, 12)) +
+    textWidth(where ?? '', labelFont(13.5, unit));
 
   return (
     <>
       <StageButton
         target={CLIENT_REF}
         name={words.client}
+        description={where}
         className="stage-label stage-client"
         hasActions
-        box={{ ...client, x: 0, w: client.x - 4 }}
+        box={{ ...client, x: 0, w }}
       >
         <b>{words.client}</b>
-        {zone !== undefined && !isCompact && (
-          <small className="truncate">{words.inZone(say.story.inSentence(zoneName(zone)))}</small>
-        )}
+        {!isCompact && neededW <= w && <small>{where}</small>}
       </StageButton>
+      <LoadControl layout={layout} load={frame.load} />
       {layout.txnStrip === null && (props.txns?.drawn.length ?? 0) === 0 && <Pills {...props} />}
       <PdRow {...props} />
     </>

@@ -12,6 +12,8 @@ import { lastIndexWhere } from '../../base/bisect.ts';
  */
 const COLUMN_MIN = 9;
 const BIN = 4;
+/** A row is drawn at least this many pixels from its Region's boundaries. */
+const ROW_INSET = 8;
 /** A split leaves no column narrower than this many pixels, as long as there is room. */
 const CUT_MIN = 22;
 /** When Regions are grouped into bins, the chosen Region and its two neighbours get columns up to this many pixels wide. */
@@ -41,7 +43,7 @@ export interface KeyAxis {
   columnOf(region: RegionId): KeyAxisColumn | undefined;
   /** Returns the x coordinate of an encoded key; '' is the left end. */
   xOf(key: string): number;
-  /** Returns the x coordinate of a user key. An account is placed in the middle of its share of the Region. */
+  /** Returns the x coordinate of a user key, always inside its Region's column. An account is placed in the middle of its share of the Region. */
   xOfRow(userKey: string): number;
 }
 
@@ -111,10 +113,16 @@ export function keyAxisOf(
     columnOf: (region) => byRegion.get(region),
     xOf,
     xOfRow(userKey) {
-      const x0 = xOf(encodeRawKey(userKey));
+      const key = encodeRawKey(userKey);
+      const x0 = xOf(key);
       const record = accountsEnd === 0 ? null : parseRecordKey(userKey);
-      if (record?.table !== ACCOUNTS_TABLE.id) return x0;
-      return (x0 + xOf(encodeRawKey(recordKey(record.table, record.handle + 1)))) / 2;
+      if (record?.table === ACCOUNTS_TABLE.id)
+        return (x0 + xOf(encodeRawKey(recordKey(record.table, record.handle + 1)))) / 2;
+      // Positions are rounded, so a key that begins like a boundary would lie on it.
+      const column = columns[lastIndexWhere(columns, ({ startKey }) => startKey <= key)];
+      if (column === undefined) return x0;
+      const inset = Math.min(ROW_INSET, column.w / 4);
+      return clamp(x0, column.x + inset, column.x + column.w - inset);
     },
   };
 }

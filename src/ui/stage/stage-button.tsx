@@ -29,6 +29,7 @@ export function rectStyle({ x, y, w, h }: Rect): CSSProperties {
 }
 
 interface SpotProps {
+  readonly id?: string;
   readonly target: EntityRef;
   readonly name: string;
   readonly description?: string | undefined;
@@ -70,6 +71,7 @@ export function StageButton({ box, ...props }: SpotProps) {
  * children included, are unchanged.
  */
 const SpotButton = memo(function SpotButton({
+  id,
   target,
   name,
   description,
@@ -94,6 +96,7 @@ const SpotButton = memo(function SpotButton({
     <>
       <button
         type="button"
+        id={id}
         data-ref={target}
         data-spot=""
         data-state={state}

@@ -11,14 +11,15 @@ import {
   changefeedLagUs,
   missingOrLostLabel,
 } from '../base/lookup.ts';
+import { lateBacklogOf, waitsForTargetFault } from '../causes/sink-trouble.ts';
 import { say } from '../strings/index.ts';
 import type { StageRowProps } from './stage-button.tsx';
 
-/** Returns the target bar's text: the lag, or what a disaster has lost, and an explanation of that value. */
+/** Returns the target bar's text: the lag, or what a disaster has lost, an explanation of that value, and more if there is room. */
 export function targetBarWords(
   { frame, scenario, changefeed }: { frame: Frame; scenario: ScenarioDoc; changefeed: string | null },
   txns: StageRowProps['txns'],
-): readonly [figure: string, meaning: string] {
+): readonly [figure: string, meaning: string, more?: string] {
   const words = say.story.stage;
   const { recovery } = frame;
   const delivery = changefeedDeliveryOf(frame, changefeed);
@@ -36,8 +37,14 @@ export function targetBarWords(
     return isDue ? [words.starting, words.startingMeans] : [words.noChangefeed, ''];
   }
   const overtaken = delivery.overtaken === undefined ? '' : words.overtakenKeys(delivery.overtaken);
-  if (delivery.cause !== null)
-    return [words.behind(lagUs), overtaken + words.waitsFor(causeWords(delivery.cause, frame))];
+  if (delivery.cause !== null) {
+    const backlog = lateBacklogOf(frame, changefeed);
+    const waits = backlog === undefined ? '' : say.backlog.waits(backlog.changes, backlog.trend);
+    const cause = words.waitsFor(causeWords(delivery.cause, frame));
+    if (waits !== '' && waitsForTargetFault(frame, changefeed))
+      return [words.behind(lagUs), overtaken + waits];
+    return [words.behind(lagUs), overtaken + cause, waits];
+  }
   if (awaitsFirstCheckpoint(delivery)) return [words.starting, words.startingMeans];
   if (typeof txns?.atTarget === 'string') return [words.behind(lagUs), txns.atTarget];
   if (isCheckpointProvenWrong(frame.outcome, delivery))

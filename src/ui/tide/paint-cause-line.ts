@@ -1,12 +1,11 @@
 import type { StoreRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import { DOWNSTREAM_CLUSTER_TARGET_ID } from '../../model/outcome.ts';
 import { roundRect } from '../base/canvas.ts';
 import { clamp, overlaps, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
-import { changefeedDeliveryOf } from '../base/lookup.ts';
 import { drawDot, stroke, penTextWidth, drawText, type TextStyle } from '../base/pen.ts';
 import type { RootCauseLine } from '../causes/root-cause-line.ts';
+import { isTargetOf } from '../causes/sink-trouble.ts';
 import { cellExtentOf } from '../stage/key-axis.ts';
 import type { KeyAxisColumn } from '../stage/key-axis.ts';
 import { pdMemberBoxes } from '../stage/layout.ts';
@@ -93,14 +92,9 @@ function pathTo(process: ProcessId, x: number, context: PaintContext): Point[] {
       { x: clamp(x, member.x + 12, member.x + member.w - 16), y },
     ];
   }
-  const { kind, cluster } = frame.processes.find(({ id }) => id === process) ?? {};
+  const { kind } = frame.processes.find(({ id }) => id === process) ?? {};
   if (kind === 'client') return [{ x, y: layout.client.y + layout.client.h }];
-  const target = changefeedDeliveryOf(frame, changefeed)?.target;
-  const isTarget =
-    target === DOWNSTREAM_CLUSTER_TARGET_ID
-      ? cluster === 'recovery' && (kind === 'store' || kind === 'pd')
-      : target === process;
-  return isTarget && layout.target !== null ? [{ x, y: layout.target.y }] : [];
+  return isTargetOf(frame, changefeed, process) && layout.target !== null ? [{ x, y: layout.target.y }] : [];
 }
 
 function storeLine(

@@ -26,6 +26,7 @@ import { lagCurveOf, spanExtentOf, highlightedWorstLagUs, xOfWrite } from '../st
 import type { PaintContext } from '../stage/render-state.ts';
 import { paintLineToRootCause, TIMESTAMP_STRIP_PX } from './paint-cause-line.ts';
 import { lineToRootCause } from '../causes/root-cause-line.ts';
+import { waitsForTargetFault } from '../causes/sink-trouble.ts';
 import type { Checkpoint, LagCurve } from '../../model/journal.ts';
 import { isCompleteToCheckpoint, isResolvedTsProvenWrong } from '../../model/proven-wrong.ts';
 
@@ -135,8 +136,10 @@ function paintLines(
   if (starts.length === 0 && column !== undefined) starts.push({ column, y: checkpointY ?? box.y + box.h });
   // Omit the label of the line to the root cause if locks are drawn, since their labels take its place. The bar of the changefeed's target
   // names the same cause.
+  // A fault of the target is named by its own note, except on a phone, where that is only an icon.
+  const isNamed = !hasLocks && (context.layout.isCompact || !waitsForTargetFault(frame, changefeed));
   const hold = lineToRootCause(frame, cause);
-  paintLineToRootCause(context, box, starts, hasLocks ? { ...hold, names: [] } : hold, labels);
+  paintLineToRootCause(context, box, starts, isNamed ? hold : { ...hold, names: [] }, labels);
 }
 
 /**

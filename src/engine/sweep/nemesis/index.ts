@@ -41,6 +41,8 @@ const LASTS_OCTAVES = 6;
 /** If other actions are to happen during a fault, its length is drawn from this many of the highest powers of two, so that it is long. */
 const LONG_OCTAVES = 3;
 const LONG_ONE_IN = 4;
+/** The factors on the load that the nemesis draws from. */
+const LOADS = [0, 1, 2, 5] as const;
 const STRIKES_AT_A_MARK = 2;
 /** The longest pause between two checks for the next recovery step. */
 const ENDING_GAP_US = 200 * US_PER_MS;
@@ -141,6 +143,7 @@ export class Nemesis implements FaultInjector {
         for (const action of drawStreamingFaults(engine.frame(), rng)) engine.act(action);
       });
     this.planSchemaChanges();
+    this.planLoadChanges(rng.fork('load changes'));
     this.planNamedTxns(rng.fork('named transactions'), branch);
     for (const { id } of readWorkloadsOf(this.scenario))
       this.repeat(this.lengthUs, (engine) => engine.act(drawReadPolicy(id, rng)));
@@ -351,6 +354,12 @@ export class Nemesis implements FaultInjector {
       for (const action of drawFilterRenames(engine.doc, this.rng)) engine.act(action);
     });
     this.repeat(this.electionUs, repairFailedRenames);
+  }
+
+  /** Changes the load at random, but only if the script does: a seed of any other document keeps its run. */
+  private planLoadChanges(rng: Rng): void {
+    if (this.given.commands.some((command) => command.do === 'setLoad'))
+      this.repeat(this.lengthUs / 2, (engine) => engine.act({ do: 'setLoad', times: oneOf(LOADS, rng) }));
   }
 
   /**

@@ -3,7 +3,6 @@ import type { StoreId } from '../../../model/ids.ts';
 import type { Labels } from '../../../model/placement/labels.ts';
 import type { ReadPolicy } from '../../../model/reads.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
-import { exponential } from '../../../sim/exponential.ts';
 import type { TxnSpec } from '../operations/txn-program.ts';
 import { DONE, Workload } from '../workload.ts';
 import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
@@ -89,10 +88,10 @@ export class ReadsWorkload extends Workload {
     };
   }
 
-  nextDueUs(_dueUs: number, nowUs: number, rng: () => Rng): number {
+  override nextDueUs(dueUs: number, nowUs: number, rng: () => Rng): number {
     // Its reader holds the timer back for as long as that lasts.
     if (this.isTooEarly(nowUs)) return nowUs + 1;
-    return this.spec.thinkUs === 0 ? nowUs : nowUs + exponential(rng(), this.spec.thinkUs);
+    return super.nextDueUs(dueUs, nowUs, rng);
   }
 
   protected fresh(place: WorkloadPlace): Workload {

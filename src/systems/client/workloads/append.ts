@@ -1,7 +1,6 @@
 import type { Rng } from '../../../base/rng.ts';
 import { APPEND_LIST_TABLE_ID, recordKey } from '../../../model/record-key.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
-import { exponential } from '../../../sim/exponential.ts';
 import type { TxnSpec } from '../operations/txn-program.ts';
 import { DONE, Workload } from '../workload.ts';
 import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
@@ -59,10 +58,6 @@ export class AppendWorkload extends Workload {
       keepAlive: false,
     };
     return { type: 'op', op };
-  }
-
-  nextDueUs(_dueUs: number, nowUs: number, rng: () => Rng): number {
-    return this.spec.thinkUs === 0 ? nowUs : nowUs + exponential(rng(), this.spec.thinkUs);
   }
 
   protected fresh(place: WorkloadPlace): Workload {

@@ -6,7 +6,6 @@ import type { TxnMode } from '../../../model/txn.ts';
 import { paddedValue } from '../../../model/value.ts';
 import type { TxnPurpose } from '../../../model/words/clients.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
-import { exponential } from '../../../sim/exponential.ts';
 import type { Program, TxnSpec } from '../operations/txn-program.ts';
 import { DONE, MEET, Workload } from '../workload.ts';
 import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
@@ -74,8 +73,13 @@ export class BankWorkload extends Workload {
     });
   }
 
-  nextDueUs(_dueUs: number, nowUs: number, rng: () => Rng): number {
-    return this.spec.thinkUs === 0 ? nowUs : nowUs + exponential(rng(), this.spec.thinkUs);
+  protected override get isPrepared(): boolean {
+    return this.released;
+  }
+
+  /** The accounts are opened under any load, since readers and named transactions need them. */
+  protected override mustGoOn(thread: number): boolean {
+    return !this.released && thread < this.threads;
   }
 
   protected fresh(place: WorkloadPlace): Workload {

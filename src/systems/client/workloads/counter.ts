@@ -1,7 +1,5 @@
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
 import { assert } from '../../../base/assert.ts';
-import type { Rng } from '../../../base/rng.ts';
-import { exponential } from '../../../sim/exponential.ts';
 import { keyOf, valueOf, VALUES_PER_RUN } from '../keys.ts';
 import type { SingleSpec } from '../operations/single.ts';
 import { DONE, MEET, Workload } from '../workload.ts';
@@ -47,6 +45,7 @@ export class CounterWorkload extends Workload {
 
   next(thread: number, made: number): Move {
     const { spec } = this;
+    if (thread >= this.threads) return this.countOn(thread, made);
     if (made >= planned(spec)) return this.continued ? this.countOn(thread, made) : DONE;
     const phased = spec.pauseBetweenUs > 0;
     if (phased && made === spec.keys && !this.released) return MEET;
@@ -60,18 +59,15 @@ export class CounterWorkload extends Workload {
     return move({ op: 'put', key, value });
   }
 
-  nextDueUs(_dueUs: number, nowUs: number, rng: () => Rng): number {
-    return this.spec.thinkUs === 0 ? nowUs : nowUs + exponential(rng(), this.spec.thinkUs);
-  }
-
   override get patient(): boolean {
     return true;
   }
 
-  /** Past its plan, a thread puts ever higher values to its keys in turn. */
+  /** An added thread, or one past its plan, puts ever higher values to its keys in turn. */
   private countOn(thread: number, made: number): Move {
     const { spec, place } = this;
-    const key = keyOf(place.firstThread + thread, made % spec.keys);
+    const { own, copy } = this.originOf(thread);
+    const key = keyOf(place.firstThread + own, copy * spec.keys + (made % spec.keys));
     return move({
       op: 'put',
       key,

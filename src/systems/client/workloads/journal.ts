@@ -6,7 +6,6 @@ import { ACCOUNTS_TABLE, encodeRow } from '../../../model/table-row.ts';
 import type { Table } from '../../../model/table-row.ts';
 import type { TxnMode } from '../../../model/txn.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
-import { exponential } from '../../../sim/exponential.ts';
 import type { TxnWork } from '../../tikv-client/txn/work.ts';
 import type { Ending } from '../operation.ts';
 import type { TxnSpec } from '../operations/txn-program.ts';
@@ -87,13 +86,12 @@ export class JournalWorkload extends Workload {
     });
   }
 
-  nextDueUs(_dueUs: number, nowUs: number, rng: () => Rng): number {
-    const { thinkUs, reloadUs } = this.spec;
+  override nextDueUs(dueUs: number, nowUs: number, rng: () => Rng): number {
     if (this.reloaded === 'up to date' && this.ownTables.length === 0) {
       this.reloaded = null;
-      return nowUs + reloadUs;
+      return nowUs + this.spec.reloadUs;
     }
-    return thinkUs === 0 || this.reloaded !== null ? nowUs : nowUs + exponential(rng(), thinkUs);
+    return this.reloaded === null ? super.nextDueUs(dueUs, nowUs, rng) : nowUs;
   }
 
   override onEnded(_thread: number, op: OpSpec, how: Ending, result: object | null): void {
@@ -111,6 +109,10 @@ export class JournalWorkload extends Workload {
   override clone(): Workload {
     const { tables, version, reloadAtUs, reloadedAtUs } = this;
     return Object.assign(super.clone(), { tables, version, reloadAtUs, reloadedAtUs });
+  }
+
+  protected override mustGoOn(): boolean {
+    return this.reloaded !== null;
   }
 
   protected fresh(place: WorkloadPlace): Workload {

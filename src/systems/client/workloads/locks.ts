@@ -1,7 +1,4 @@
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
-import { must } from '../../../base/assert.ts';
-import type { Rng } from '../../../base/rng.ts';
-import { exponential } from '../../../sim/exponential.ts';
 import { keyOf } from '../keys.ts';
 import type { Ending } from '../operation.ts';
 import type { CasResult, CasSpec } from '../operations/cas.ts';
@@ -38,17 +35,12 @@ interface Belief {
 export class LocksWorkload extends Workload {
   readonly total = 0;
   private readonly spec: LocksSpec;
-  private beliefs: Belief[];
+  /** By thread; absent until the thread has had an answer. */
+  private beliefs = new Map<number, Belief>();
 
   constructor(spec: LocksSpec, place: WorkloadPlace) {
     super(spec, place);
     this.spec = spec;
-    this.beliefs = Array.from({ length: spec.threads }, (_, thread) => ({
-      lock: thread % spec.locks,
-      held: '',
-      free: null,
-      unsure: '',
-    }));
   }
 
   get says(): WorkloadStatement {
@@ -68,33 +60,40 @@ export class LocksWorkload extends Workload {
     return { type: 'op', op: swap };
   }
 
-  nextDueUs(_dueUs: number, nowUs: number, rng: () => Rng): number {
-    return this.spec.thinkUs === 0 ? nowUs : nowUs + exponential(rng(), this.spec.thinkUs);
-  }
-
   override onEnded(thread: number, op: CasSpec, how: Ending, result: object | null): void {
     const belief = this.belief(thread);
     if (how === 'unknown') {
-      this.beliefs[thread] = { ...belief, unsure: op.value === FREE ? belief.held : op.value };
+      this.beliefs.set(thread, { ...belief, unsure: op.value === FREE ? belief.held : op.value });
       return;
     }
     if (how !== 'acked' || result === null) return;
     if (belief.unsure !== '') {
       const { value } = result as SingleResult;
       const mine = value === belief.unsure;
-      this.beliefs[thread] = { ...belief, unsure: '', held: mine ? belief.unsure : '', free: freeOf(value) };
+      this.beliefs.set(thread, {
+        ...belief,
+        unsure: '',
+        held: mine ? belief.unsure : '',
+        free: freeOf(value),
+      });
       return;
     }
     const { swapped, previous } = result as CasResult;
-    if (!swapped) this.beliefs[thread] = { ...belief, held: '', free: freeOf(previous) };
-    else if (op.value === FREE) this.beliefs[thread] = { ...belief, held: '', free: FREE };
-    else this.beliefs[thread] = { ...belief, held: op.value };
+    if (!swapped) this.beliefs.set(thread, { ...belief, held: '', free: freeOf(previous) });
+    else if (op.value === FREE) this.beliefs.set(thread, { ...belief, held: '', free: FREE });
+    else this.beliefs.set(thread, { ...belief, held: op.value });
   }
 
   override clone(): Workload {
     const copy = super.clone() as LocksWorkload;
-    copy.beliefs = this.beliefs.slice();
+    copy.beliefs = new Map(this.beliefs);
     return copy;
+  }
+
+  /** A thread gives its lock up before it leaves. */
+  protected override mustGoOn(thread: number): boolean {
+    const { held, unsure } = this.belief(thread);
+    return held !== '' || unsure !== '';
   }
 
   protected fresh(place: WorkloadPlace): Workload {
@@ -102,7 +101,7 @@ export class LocksWorkload extends Workload {
   }
 
   private belief(thread: number): Belief {
-    return must(this.beliefs[thread], 'thread');
+    return this.beliefs.get(thread) ?? { lock: thread % this.spec.locks, held: '', free: null, unsure: '' };
   }
 }
 

@@ -1,7 +1,6 @@
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
 import { assert } from '../../../base/assert.ts';
 import type { Rng } from '../../../base/rng.ts';
-import { exponential } from '../../../sim/exponential.ts';
 import { keyOf, valueOf, VALUES_PER_RUN } from '../keys.ts';
 import type { SingleSpec } from '../operations/single.ts';
 import { DONE, Workload } from '../workload.ts';
@@ -40,10 +39,11 @@ export class MixedWorkload extends Workload {
 
   next(thread: number, made: number, nowUs: number, rng: () => Rng): Move {
     const { spec, place } = this;
-    const own = Math.floor((spec.keys - thread + spec.threads - 1) / spec.threads);
-    if (own <= 0 || this.isOver(spec.endAtUs, nowUs)) return DONE;
+    const { own, copy } = this.originOf(thread);
+    const keys = Math.floor((spec.keys - own + spec.threads - 1) / spec.threads);
+    if (keys <= 0 || this.isOver(spec.endAtUs, nowUs)) return DONE;
     const chance = rng();
-    const key = keyOf(place.firstThread + thread, chance.below(own));
+    const key = keyOf(place.firstThread + own, copy * keys + chance.below(keys));
     const draw = chance.below(100);
     if (draw < spec.readPercent) return move({ op: 'get', key, value: null });
     if (draw < spec.readPercent + spec.deletePercent) return move({ op: 'delete', key, value: null });
@@ -51,10 +51,8 @@ export class MixedWorkload extends Workload {
     return move({ op: 'put', key, value });
   }
 
-  /** The next arrival, at once when it came while the thread was busy. */
-  nextDueUs(dueUs: number, nowUs: number, rng: () => Rng): number {
-    if (this.spec.thinkUs === 0) return nowUs;
-    return Math.max(nowUs, dueUs + exponential(rng(), this.spec.thinkUs));
+  protected override get hasArrivals(): boolean {
+    return true;
   }
 
   override get spread(): boolean {

@@ -1,7 +1,6 @@
 import { AssertionError } from '../../../base/assert.ts';
 import type { Rng } from '../../../base/rng.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
-import { exponential } from '../../../sim/exponential.ts';
 import { valueOf, VALUES_PER_RUN } from '../keys.ts';
 import type { SingleSpec } from '../operations/single.ts';
 import { DONE, Workload } from '../workload.ts';
@@ -39,7 +38,8 @@ export class RangesWorkload extends Workload {
     for (const { from, puts, gets } of spec.ranges) {
       if (draw < puts + gets) {
         // `!` is the first visible character: the key stays before a boundary that begins with `from`.
-        const key = `${from}!${place.firstThread + thread}`;
+        const { own, copy } = this.originOf(thread);
+        const key = `${from}!${place.firstThread + own}${copy === 0 ? '' : `.${copy}`}`;
         const value =
           draw < gets ? null : valueOf(key, place.run * VALUES_PER_RUN + made + 1, spec.valueBytes);
         const op: SingleSpec = { op: value === null ? 'get' : 'put', key, value };
@@ -50,9 +50,8 @@ export class RangesWorkload extends Workload {
     throw new AssertionError(`workload ${spec.id} needs a weight`);
   }
 
-  nextDueUs(dueUs: number, nowUs: number, rng: () => Rng): number {
-    if (this.spec.thinkUs === 0) return nowUs;
-    return Math.max(nowUs, dueUs + exponential(rng(), this.spec.thinkUs));
+  protected override get hasArrivals(): boolean {
+    return true;
   }
 
   override get spread(): boolean {

@@ -1,4 +1,4 @@
-import { assert, must } from '../../../base/assert.ts';
+import { assert } from '../../../base/assert.ts';
 import type { Rng } from '../../../base/rng.ts';
 import { US_PER_S } from '../../../model/time.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
@@ -34,6 +34,7 @@ const READ_PERCENT = { a: 50, b: 95, c: 100, d: 95, f: 50 } as const;
 /** Of these inserts the popularity table of `d` knows; with more, the oldest records are not read. */
 const INSERTS_MAX = 20_000;
 const VALUES_PER_THREAD = 100_000_000;
+const WRITERS_PER_COPY = 100_000;
 
 /** What a thread does between two calls of `next`. */
 type Step = 'load' | 'run' | { readonly write: string };
@@ -47,7 +48,7 @@ interface Tables {
 export class YcsbWorkload extends Workload {
   private readonly spec: YcsbSpec;
   private readonly tables: Tables;
-  private steps: Step[];
+  private steps: Record<number, Step> = {};
   /** Records that exist or are being inserted, and those that every reader may take for existing. */
   private inserted: number;
   private known: number;
@@ -59,7 +60,6 @@ export class YcsbWorkload extends Workload {
     assert(spec.records >= 1, `workload ${spec.id} needs records`);
     this.spec = spec;
     this.tables = tables;
-    this.steps = Array.from({ length: spec.threads }, () => 'load');
     this.inserted = spec.records;
     this.known = spec.records;
   }
@@ -80,7 +80,7 @@ export class YcsbWorkload extends Workload {
 
   next(thread: number, made: number, nowUs: number, rng: () => Rng): Move {
     const { spec } = this;
-    const step = must(this.steps[thread], 'thread');
+    const step = this.steps[thread] ?? (thread < spec.threads ? 'load' : 'run');
     if (step === 'load') {
       const record = thread + made * spec.threads;
       if (record < spec.records) return this.put(ycsbKey(record), thread, made);
@@ -111,16 +111,17 @@ export class YcsbWorkload extends Workload {
   /** A record whose every version is different: a checker can tell who wrote it. */
   private put(key: string, thread: number, made: number): Move {
     const { spec, place } = this;
-    const writer = place.run * spec.threads + thread;
+    const { own, copy } = this.originOf(thread);
+    const writer = copy * WRITERS_PER_COPY + place.run * spec.threads + own;
     const value = valueOf(key, writer * VALUES_PER_THREAD + made + 1, spec.fields * spec.fieldBytes);
     return move({ op: 'put', key, value });
   }
 
-  nextDueUs(dueUs: number, nowUs: number, rng: () => Rng): number {
-    const { targetOpsPerS, threads, arrivals } = this.spec;
+  override nextDueUs(dueUs: number, nowUs: number, rng: () => Rng): number {
+    const { targetOpsPerS, arrivals } = this.spec;
     // The load, and the second half of a read-modify-write, wait for nothing.
     if (targetOpsPerS === 0 || !this.released) return nowUs;
-    const everyUs = Math.floor((threads * US_PER_S) / targetOpsPerS);
+    const everyUs = this.pauseUs;
     // A thread that is late catches up.
     return dueUs + (arrivals === 'random' ? exponential(rng(), everyUs) : everyUs);
   }
@@ -134,11 +135,24 @@ export class YcsbWorkload extends Workload {
 
   override clone(): Workload {
     const copy = super.clone() as YcsbWorkload;
-    copy.steps = this.steps.slice();
+    copy.steps = { ...this.steps };
     copy.inserted = this.inserted;
     copy.known = this.known;
     copy.begun = this.begun;
     return copy;
+  }
+
+  protected override get plannedPauseUs(): number {
+    const { targetOpsPerS, threads } = this.spec;
+    return targetOpsPerS === 0 ? 0 : Math.floor((threads * US_PER_S) / targetOpsPerS);
+  }
+
+  protected override get hasArrivals(): boolean {
+    return true;
+  }
+
+  protected override get isPrepared(): boolean {
+    return this.released;
   }
 
   protected fresh(place: WorkloadPlace): Workload {

@@ -127,6 +127,7 @@ export const userActionStringsEn = {
     delayBy: 'Delay it by …',
     duplicateMessage: 'Deliver it twice',
     duplicateLater: (words: string) => `Deliver it again ${words} later`,
+    noTarget: 'there is nothing to apply it to now',
     hasSpan: 'it has it already',
   },
 } as const;

@@ -117,7 +117,7 @@ export const causeStringsEn = {
     faults: {
       cut: (waiting: number) => (waiting === 0 ? 'link cut' : `link cut · ${waiting} waiting`),
       waiting: (messages: number) => (messages === 1 ? '1 message waits' : `${messages} messages wait`),
-      lossy: 'lossy link',
+      lossy: (percent: number) => `loses ${percent} %`,
       slowLink: (delay: string) => `slow link +${delay}`,
       slowDisk: (delay: string) => `slow disk +${delay}`,
       refuses: (error: string) => `error: ${error}`,

@@ -171,6 +171,7 @@ export const formEn: FormStrings = {
     ],
     read: ['Read a record', { reader, key, store: ['Ask', 'by the read policy'] }],
     continueRun: ['Keep the run going', {}],
+    setLoad: ['Set the load', { times: 'Times the usual load' }, 'rate qps tps throughput traffic writes'],
     hotRegion: [
       'Make a Region hot',
       { region, perSecond: 'Writes per second', forUs: 'Duration' },
@@ -250,6 +251,8 @@ export const formEn: FormStrings = {
   },
   notes: {
     'clock-skew': 'Timestamps take their physical part from PD’s clock, also under HLC.',
+    setLoad:
+      '0 stops the load. Above about 1,000 writes a second, the page plays more slowly than real time.',
     hotRegion: 'A client sends extra writes to a few keys of the Region.',
   },
   submit: 'Apply',

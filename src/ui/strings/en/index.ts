@@ -19,6 +19,7 @@ import { helpDialogStringsEn } from './guide.ts';
 import { failureHuntStringsEn } from './hunt.ts';
 import { importedClusterStringsEn } from './imported.ts';
 import { clusterLayoutStringsEn } from './layouts.ts';
+import { loadStringsEn } from './load.ts';
 import { clusterMapStringsEn } from './map.ts';
 import { designLessonStringsEn } from './mechanisms.ts';
 import { tradeOffStringsEn } from './trade-off.ts';
@@ -64,6 +65,7 @@ export const en = {
   ...importedClusterStringsEn,
   ...clusterLayoutStringsEn,
   ...publishedResultStringsEn,
+  ...loadStringsEn,
   ...clusterMapStringsEn,
   ...designLessonStringsEn,
   ...tradeOffStringsEn,

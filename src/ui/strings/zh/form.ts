@@ -165,6 +165,7 @@ export const formZh: FormStrings = {
     ],
     read: ['读取一条记录', { reader, key, store: ['发往', '按读取策略'] }],
     continueRun: ['继续运行', {}],
+    setLoad: ['设置负载', { times: '平时负载的倍数' }, '速率 吞吐 流量 写入'],
     hotRegion: ['制造热点 Region', { region, perSecond: '每秒写入次数', forUs: '持续时间' }, '负载 流量'],
     txnBegin: ['开始事务', { txn: '名称', mode: ['模式', '悲观'], process: ['客户端', 'client-1'] }],
     txnUpdate: [
@@ -237,6 +238,7 @@ export const formZh: FormStrings = {
   },
   notes: {
     'clock-skew': '时间戳的物理部分来自 PD 的时钟，使用 HLC 时也是如此。',
+    setLoad: '0 表示停止负载。每秒写入超过约 1,000 次时，页面的播放会慢于实时。',
     hotRegion: '客户端在原有负载之外，持续写入该 Region 开头的少量 key。',
   },
   submit: '执行',

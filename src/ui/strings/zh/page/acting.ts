@@ -125,6 +125,7 @@ export const userActionStringsZh: TranslationOf<typeof english> = {
     delayBy: '延迟 …',
     duplicateMessage: '重复投递',
     duplicateLater: (words) => `${words} 后再投递一次`,
+    noTarget: '现在没有可操作的对象',
     hasSpan: '已在该 capture 上',
   },
 };

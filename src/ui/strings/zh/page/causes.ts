@@ -100,7 +100,7 @@ export const causeStringsZh: Pick<Strings, 'causes'> = {
     faults: {
       cut: (waiting) => (waiting === 0 ? '链路中断' : `链路中断 · ${waiting} 条等待`),
       waiting: (messages) => `${messages} 条消息在等待`,
-      lossy: '链路丢包',
+      lossy: (percent) => `丢包 ${percent} %`,
       slowLink: (delay) => `链路变慢 +${delay}`,
       slowDisk: (delay) => `磁盘变慢 +${delay}`,
       refuses: (error) => `错误：${error}`,

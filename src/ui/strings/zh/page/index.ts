@@ -19,6 +19,7 @@ import { importedBoardStringsZh, importedClusterStringsZh } from './imported.ts'
 import { designLessonStringsZh } from './mechanisms.ts';
 import { tradeOffStringsZh } from './trade-off.ts';
 import { pasteDialogStringsZh } from './paste.ts';
+import { loadStringsZh } from './load.ts';
 import { clusterMapStringsZh } from './map.ts';
 import { outcomeStringsZh } from './outcome.ts';
 import { panelStringsZh } from './panels.ts';
@@ -44,6 +45,7 @@ import { transactionStringsZh } from './transactions.ts';
 export const zh: Strings = {
   ...appShellStringsZh,
   ...sideEffectStringsZh,
+  ...loadStringsZh,
   ...clusterMapStringsZh,
   ...designLessonStringsZh,
   ...tradeOffStringsZh,

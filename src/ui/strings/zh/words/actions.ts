@@ -96,6 +96,7 @@ export const actionsZh: TranslationsFor<ActionSentences> = {
   'do.begin-fault-of-kind': (id, kind) => `注入故障 ${id}：${kind}`,
   'do.reroll': (salt) => `从此刻起改用另一组随机数（第 ${salt} 个分支）`,
   'do.continue-run': '继续运行',
+  'do.set-load': (times) => (times === 0 ? '停止负载' : `把负载设为 × ${times}`),
   'do.hot-region': (region, perSecond, forUs) =>
     `让 Region ${region} 成为热点：每秒写入 ${perSecond} 次，持续 ${forUs / US_PER_S} s`,
   'do.expect-recovery': '要求集群恢复',

@@ -168,6 +168,8 @@ export const refusalsZh: TranslationsFor<RefusalSentences & ExpectationSentences
 
   'no.endless-load': '有负载不会结束，运行无法进入稳定状态，请为该负载设置 endAtUs',
   'no.raw-keys-in': (region) => `该负载写入 raw key，而 Region ${region} 存放的是表数据，或范围太窄`,
+  'no.load-threads': (times, threads, max) =>
+    `× ${times} 需要 ${threads} 个客户端线程，而一次运行最多 ${max} 个`,
   'no.continued': '本次运行已经延长过',
   'no.recovery-demanded': 'expectRecovery 正在等待负载结束',
   'no.run-left': '运行已结束，请先回退到之前的时刻再操作',

@@ -1,0 +1,115 @@
+import type { SharedCheckState } from '../../checks/index.ts';
+import type { SinkBacklogRow } from '../../model/frame.ts';
+import type { ChangefeedId, ClusterName } from '../../model/ids.ts';
+import { encodeRawKey } from '../../model/key.ts';
+import { isRowKey } from '../../model/record-key.ts';
+import { rangeContains } from '../../model/region.ts';
+import type { KeyRange } from '../../model/region.ts';
+import { DEFAULT_SINK, parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
+import { US_PER_S } from '../../model/time.ts';
+import type { EventOf, TraceRecord } from '../../model/trace.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
+import { checkpointLagLimitUs } from '../causes/lateness.ts';
+import { changefeedLags } from '../outcome/delivery.ts';
+import { changefeedRange } from '../run/changefeed-range.ts';
+import { SAMPLE_INTERVAL_US } from '../run/rates.ts';
+import type { Run } from '../run/run.ts';
+import { captureProcesses } from '../servers/captures.ts';
+import { infoOfChangefeed } from '../servers/changefeeds.ts';
+
+/** A backlog's trend is over the last second. */
+const TREND_SAMPLES = US_PER_S / SAMPLE_INTERVAL_US;
+/** Sinks write in batches. So a backlog is level unless it has moved by this many changes, and by this share of the new ones. */
+const TREND_MIN = { changes: 10, share: 0.2 };
+
+const ALL_KEYS: KeyRange = { startKey: '', endKey: '' };
+
+interface Backlog {
+  /** What the changefeed replicates, besides its filter. */
+  readonly scope: { readonly cluster: ClusterName; readonly range: KeyRange; readonly takesRawKeys: boolean };
+  /** The timestamps of the waiting changes, by `nameOf`. */
+  readonly waiting: Map<string, Ts>;
+  added: number;
+  samples: readonly { readonly added: number; readonly changes: number }[];
+  late: SinkBacklogRow['late'];
+}
+
+/** Counts the changes that wait for each changefeed's sinks, wherever they are: in a store, on their way, or in a capture. */
+export class SinkBacklogs {
+  rows: readonly SinkBacklogRow[];
+  private backlogs = new Map<ChangefeedId, Backlog>();
+
+  constructor(
+    private readonly basis: SharedCheckState,
+    from?: SinkBacklogs,
+  ) {
+    this.rows = from?.rows ?? [];
+    for (const [id, each] of from?.backlogs ?? [])
+      this.backlogs.set(id, { ...each, waiting: new Map(each.waiting) });
+  }
+
+  observe(record: TraceRecord): void {
+    if (this.backlogs.size === 0) return;
+    this.basis.writes.observe(record, this.onEffective);
+    const { event } = record;
+    if (event.kind === 'sink.wrote' || event.kind === 'sink.discarded')
+      this.backlogs.get(event.changefeed)?.waiting.delete(nameOf(event));
+    if (event.kind !== 'changefeed.checkpoint') return;
+    const waiting = this.backlogs.get(event.changefeed)?.waiting;
+    for (const [name, ts] of waiting ?? []) if (ts <= event.checkpoint) waiting?.delete(name);
+  }
+
+  sample(run: Run): void {
+    const { world, scenario } = run;
+    const before = this.backlogs;
+    this.backlogs = new Map();
+    this.rows = [...changefeedLags(run)].map(([changefeed, { ts, ageUs }]) => {
+      const backlog: Backlog = {
+        ...(before.get(changefeed) ?? { waiting: new Map(), added: 0, samples: [], late: null }),
+        scope: scopeOf(changefeed, run),
+      };
+      this.backlogs.set(changefeed, backlog);
+      const now = { added: backlog.added, changes: backlog.waiting.size };
+      const [first = now] = backlog.samples;
+      backlog.samples = [...backlog.samples.slice(1 - TREND_SAMPLES), now];
+      const limitUs = checkpointLagLimitUs(scenario, infoOfChangefeed(changefeed, world));
+      const isLate = ts !== TS_ZERO && ageUs > limitUs;
+      if (backlog.late?.until !== null)
+        backlog.late = isLate ? { from: world.now, until: null } : backlog.late;
+      else if (!isLate) backlog.late = { ...backlog.late, until: world.now };
+      const trend = trendOf(now.changes - first.changes, now.added - first.added);
+      return { changefeed, changes: now.changes, trend, late: backlog.late };
+    });
+  }
+
+  private readonly onEffective = (write: EventOf<'raw.proposed' | 'txn.commit-proposed'>): void => {
+    const { cluster, key, ts, sourceTs } = write;
+    if (sourceTs !== TS_ZERO) return;
+    for (const [id, backlog] of this.backlogs) {
+      const { scope } = backlog;
+      if (cluster !== scope.cluster || !(scope.takesRawKeys || isRowKey(key))) continue;
+      if (!(this.basis.owed.row(id, key, ts) ?? rangeContains(scope.range, encodeRawKey(key)))) continue;
+      backlog.waiting.set(nameOf(write), ts);
+      backlog.added++;
+    }
+  };
+}
+
+function nameOf({ key, ts }: { readonly key: string; readonly ts: Ts }): string {
+  return `${ts} ${key}`;
+}
+
+function scopeOf(id: ChangefeedId, run: Run): Backlog['scope'] {
+  const sink = parseSinkUri(run.watch.sinks.get(id) || DEFAULT_SINK);
+  return {
+    cluster: captureProcesses(run.world, id)[0]?.cluster ?? 'upstream',
+    range: changefeedRange(id, run) ?? ALL_KEYS,
+    takesRawKeys: sink.ok && (sink.value.kind === 'blackhole' || takesRawKeys(sink.value)),
+  };
+}
+
+function trendOf(growth: number, added: number): SinkBacklogRow['trend'] {
+  if (Math.abs(growth) < Math.max(TREND_MIN.changes, TREND_MIN.share * added)) return 'level';
+  return growth > 0 ? 'losing' : 'gaining';
+}

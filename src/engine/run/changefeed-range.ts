@@ -1,0 +1,25 @@
+import { encodeRawKey } from '../../model/key.ts';
+import type { KeyRange } from '../../model/region.ts';
+import type { Run } from './run.ts';
+
+/** Returns the key range with which a changefeed was last created, by a command or by the document; null if it never was. */
+export function changefeedRange(id: string, { scenario, conductor }: Run): KeyRange | null {
+  const created = scenario.commands
+    .slice(0, conductor.executed)
+    .flatMap((command, i) =>
+      command.do === 'createChangefeed' &&
+      command.changefeed === id &&
+      !conductor.refusals.some((refusal) => refusal.id === `c${i + 1}`)
+        ? command
+        : [],
+    );
+  const spec = created.at(-1) ?? scenario.cluster.changefeeds.find((each) => each.id === id);
+  return spec === undefined ? null : encodedRange(spec.startKey ?? '', spec.endKey ?? '');
+}
+
+function encodedRange(startKey: string, endKey: string): KeyRange {
+  return {
+    startKey: startKey === '' ? '' : encodeRawKey(startKey),
+    endKey: endKey === '' ? '' : encodeRawKey(endKey),
+  };
+}

@@ -1,0 +1,33 @@
+import type { Frame, SinkBacklogRow } from '../../model/frame.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import { DOWNSTREAM_CLUSTER_TARGET_ID } from '../../model/outcome.ts';
+import { changefeedDeliveryOf } from '../base/lookup.ts';
+
+/** True if the process is a changefeed's target, or a server of the downstream cluster to which the changefeed writes. */
+export function isTargetOf(frame: Frame, changefeed: string | null, process: ProcessId): boolean {
+  const target = changefeedDeliveryOf(frame, changefeed)?.target;
+  if (target !== DOWNSTREAM_CLUSTER_TARGET_ID) return target === process;
+  const { kind, cluster } = frame.processes.find(({ id }) => id === process) ?? {};
+  return cluster === 'recovery' && (kind === 'store' || kind === 'pd');
+}
+
+/** True if a changefeed waits for a fault of its target. The fault's own note names it on the stage, so nothing else there does. */
+export function waitsForTargetFault(frame: Frame, changefeed: string | null): boolean {
+  const cause = changefeedDeliveryOf(frame, changefeed)?.cause ?? null;
+  return (
+    cause !== null &&
+    frame.faults.some(({ id }) => id === cause.fault) &&
+    cause.who.length > 0 &&
+    cause.who.every((process) => isTargetOf(frame, changefeed, process))
+  );
+}
+
+/** Returns a changefeed's backlog while its checkpoint is late, and changes wait. Those of a healthy changefeed are only on their way. */
+export function lateBacklogOf(
+  { sinkBacklogs }: Frame,
+  changefeed: string | null,
+): SinkBacklogRow | undefined {
+  return sinkBacklogs.find(
+    (row) => row.changefeed === changefeed && row.late?.until === null && row.changes > 0,
+  );
+}

@@ -1,0 +1,96 @@
+import type { Action } from '../../model/command.ts';
+import type { SinkBacklogRow } from '../../model/frame.ts';
+import { changefeedDeliveryOf } from '../base/lookup.ts';
+import { isTargetOf } from '../causes/sink-trouble.ts';
+import { say } from '../strings/index.ts';
+import type { CommandNarrationData } from './command-data.ts';
+import type { TimedSentence } from './describe-episode.ts';
+import { changefeedTargetName } from './effect.ts';
+
+/** Sentences about a change of the load, and about a backlog that drains. */
+
+/** A change in the share of aborted attempts is named from this size on. A light load has few attempts, so less may be chance. */
+const CONFLICTS_MIN = 0.15;
+
+/** Returns the load before and after the last command, once both have been measured. */
+function loadsOf({ experiment, now }: CommandNarrationData) {
+  const [before, after = null] = [experiment?.before?.load, experiment?.loadAfter];
+  if (before === undefined || after === null || now < after.at) return null;
+  const hasBoth = before.writesPerS > 0 && after.writesPerS > 0;
+  const hasConflicts = hasBoth && Math.abs(after.abortedShare - before.abortedShare) >= CONFLICTS_MIN;
+  return { before, after, hasBoth, hasConflicts };
+}
+
+/** Gives the rates before and after a change of the load. Null for another command, and until they have been measured. */
+export function loadRatesText(command: Action, evidence: CommandNarrationData): string | null {
+  const loads = command.do === 'setLoad' ? loadsOf(evidence) : null;
+  if (loads === null) return null;
+  const { before, after, hasConflicts } = loads;
+  const went = say.load.went(before.writesPerS, after.writesPerS);
+  return hasConflicts
+    ? went + say.story.space + say.load.conflicts(after.abortedShare, before.abortedShare)
+    : went;
+}
+
+/** The end of the sentence about a change of the load that has had no measured effect. */
+export function harmlessLoadText(evidence: CommandNarrationData): string {
+  const loads = loadsOf(evidence);
+  if (loads === null || loads.hasConflicts) return '';
+  const { frame, isMine } = evidence;
+  const { times, writesPerS } = loads.after;
+  const healthy = frame.outcome.delivery.find(
+    ({ kind, state, cause }) => kind === 'changefeed' && state === 'following' && cause === null,
+  );
+  if (times === 0) return healthy !== undefined && writesPerS === 0 ? say.load.tideGoesOn : '';
+  const sentences: string[] = loads.hasBoth ? [say.load.sameLatency] : [];
+  if (isMine && healthy?.target && times > 1 && frame.faults.length === 0)
+    sentences.push(
+      say.load.trySlowing(changefeedTargetName(frame, healthy.id) ?? say.story.stage.secondCluster),
+    );
+  return sentences.join(say.story.space);
+}
+
+/**
+ * If the command has relieved a late changefeed's sink, says that its backlog drains, and then how long that took. Null otherwise, and
+ * while something else holds the changefeed back.
+ */
+export function catchUpText(command: Action, evidence: CommandNarrationData): TimedSentence | null {
+  const { frame, at } = evidence;
+  const relieved = frame.sinkBacklogs.flatMap((row) =>
+    row.late !== null &&
+    row.late.from <= at &&
+    at <= (row.late.until ?? at) &&
+    relieves(command, row, evidence)
+      ? { ...row, until: row.late.until }
+      : [],
+  );
+  if (relieved.length === 0) return null;
+  const until = Math.max(...relieved.map((row) => row.until ?? Infinity));
+  if (until < Infinity) return { at: until, words: say.backlog.caughtUp(until - at) };
+  const isFree = relieved.every(({ changefeed }) => {
+    const cause = changefeedDeliveryOf(frame, changefeed)?.cause ?? null;
+    return cause === null || (cause.end === 'step' && cause.fault === null);
+  });
+  return isFree && command.do !== 'setLoad' ? { at, words: say.backlog.draining } : null;
+}
+
+function relieves(
+  command: Action,
+  { changefeed }: SinkBacklogRow,
+  { frame, healed, experiment }: CommandNarrationData,
+): boolean {
+  const isTarget = (name: unknown) => typeof name === 'string' && isTargetOf(frame, changefeed, name);
+  switch (command.do) {
+    case 'heal':
+      return healed?.some(isTarget) === true;
+    case 'restart':
+    case 'resume':
+      return isTarget(command.process);
+    case 'resumeChangefeed':
+      return command.changefeed === changefeed;
+    case 'setLoad':
+      return command.times < (experiment?.before?.load.times ?? 0);
+    default:
+      return false;
+  }
+}
