@@ -3,7 +3,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { chromium } from '@playwright/test';
-import { measureVerbs, measureVisit } from './bench-page/first-visit.mjs';
+import { measureLoad, measureVerbs, measureVisit } from './bench-page/first-visit.mjs';
 import { measureNext } from './bench-page/next.mjs';
 import { measureLink, measureStart, measureSwitch } from './bench-page/opening.mjs';
 import { measureStories } from './bench-page/playing.mjs';
@@ -31,11 +31,12 @@ const SECTIONS = {
   link: measureLink,
   switch: measureSwitch,
   visit: measureVisit,
+  load: measureLoad,
   verbs: measureVerbs,
   story: measureStories('story', 'look=story'),
   dock: measureStories('dock', 'tool=messages'),
 };
-const BY_DEFAULT = ['start', 'next', 'visit', 'verbs', 'story'];
+const BY_DEFAULT = ['start', 'next', 'visit', 'load', 'verbs', 'story'];
 const PORT = Number(process.env.BENCH_PORT ?? 4188);
 const baseURL = `http://localhost:${PORT}`;
 

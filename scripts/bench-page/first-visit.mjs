@@ -58,6 +58,15 @@ export async function measureVisit(newPage) {
   await page.close();
 }
 
+/** The first screen at its own speed, under the highest load that it offers. @type {import('../bench-page.mjs').Section} */
+export async function measureLoad(newPage) {
+  const page = await visit(newPage);
+  await page.locator('.stage-load').click();
+  await page.getByRole('button', { name: '× 30', exact: true }).click();
+  await measure(page, '30 s at × 30', () => page.waitForTimeout(VISIT_MS));
+  await page.close();
+}
+
 /**
  * Runs in the page. Waits for the next click, and then until its steps are over. The result is the time from the click to the end of
  * the first frame that shows its sentence.

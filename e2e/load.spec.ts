@@ -1,0 +1,55 @@
+import type { Page } from '@playwright/test';
+import { expect, frameOf, openAt, pause, seek, test } from './helpers.ts';
+
+async function skip(page: Page, seconds: number): Promise<void> {
+  await page.evaluate(() => window.raftide.idle());
+  await pause(page);
+  await seek(page, `${(await frameOf(page)).at + seconds * 1e6}us`);
+}
+
+async function setLoad(page: Page, factor: string): Promise<void> {
+  await page.getByRole('button', { name: /^Load: / }).click();
+  await page.getByRole('button', { name: factor, exact: true }).click();
+}
+
+test('a visitor raises the load, slows Downstream, and sees the backlog drain', async ({ page }) => {
+  const [sentence, bar] = [page.locator('[data-caption]'), page.locator('.stage-target')];
+  const downstream = page.locator('label', { hasText: 'Downstream' });
+  await openAt(page, 'a-store-dies', '3s');
+  await setLoad(page, '× 30');
+  await skip(page, 2);
+  await expect(sentence).toContainText(/Writes went from 2\d to [67]\d\d a second/);
+  await expect(page.locator('.stage-load')).toHaveText(/^× 30[67]\d\d\/s$/);
+
+  await downstream.click();
+  await page.getByRole('button', { name: 'Slow down' }).click();
+  await skip(page, 3);
+  await expect(bar).toHaveText(/behind; [\d,]+ changes wait, and the sink is losing ground$/);
+  await expect(page.locator('.cause-note')).toHaveCount(1);
+
+  await downstream.click();
+  await page.getByRole('button', { name: 'Speed up' }).click();
+  await skip(page, 4);
+  await expect(sentence).toContainText(/Catching up took \d\.\d s\./);
+
+  await setLoad(page, 'none');
+  await skip(page, 1);
+  await expect(page.locator('.stage-load')).toHaveText('0/s');
+  await page.getByRole('button', { name: 'Undo', exact: true }).click();
+  await expect(page.locator('.stage-load')).toHaveAttribute('data-load', '30');
+});
+
+test('the page says why a factor or a form is missing', async ({ page }) => {
+  await openAt(page, 'fr-vs-leader', '1s');
+  await page.getByRole('button', { name: /^Load: / }).click();
+  await expect(page.locator('.load-card')).toContainText(
+    'No × 10 or × 30: the page plays up to about 1,000 writes a second.',
+  );
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Control+k');
+  await page.getByRole('combobox').fill('Begin a transaction');
+  await expect(page.getByRole('option').first()).toContainText('no bank workload');
+  await page.getByRole('combobox').fill('QPS');
+  await expect(page.getByRole('option').first()).toContainText('Set the load');
+  await page.keyboard.press('Escape');
+});
