@@ -19,7 +19,7 @@ test('a visitor raises the load, slows Downstream, and sees the backlog drain', 
   await setLoad(page, '× 30');
   await skip(page, 2);
   await expect(sentence).toContainText(/Writes went from 2\d to [67]\d\d a second/);
-  await expect(page.locator('.stage-load')).toHaveText(/^× 30[67]\d\d\/s$/);
+  await expect(page.locator('.stage-load')).toHaveText(/^× 30 ·[67]\d\d\/s$/);
 
   await downstream.click();
   await page.getByRole('button', { name: 'Slow down' }).click();

@@ -522,8 +522,8 @@ export interface SinkBacklogRow {
   readonly changes: number;
   /** Whether the sinks have written clearly more or fewer changes in the last second than there were new ones. */
   readonly trend: 'gaining' | 'losing' | 'level';
-  /** The last period in which the checkpoint lagged more than a healthy one does; null without one. `until` is null while it lasts. */
-  readonly late: { readonly from: SimTime; readonly until: SimTime | null } | null;
+  /** The last periods in which the checkpoint lagged more than a healthy one does, oldest first. `until` is null while one lasts. */
+  readonly latePeriods: readonly { readonly from: SimTime; readonly until: SimTime | null }[];
 }
 
 export interface DownstreamRow {

@@ -30,12 +30,15 @@ function visit(id = 'a-store-dies', seconds = 3) {
 
 test('the page tells of a higher load, its backlog, and how long that took to drain', () => {
   const { engine, click, sentence } = visit();
-  click({ do: 'setLoad', times: 30 }, 2);
+  click({ do: 'setLoad', times: 30 }, 3.106);
   expect(sentence()).toMatch(
     /^You set the load to × 30\. Writes went from 2\d to [67]\d\d a second\. They take as long as before\. Try slowing Downstream\.$/,
   );
 
-  click({ do: 'fault', id: 's', fault: 'slow-disk', with: { process: 'r-store-101', addUs: 500_000 } }, 4.5);
+  click(
+    { do: 'fault', id: 's', fault: 'slow-disk', with: { process: 'r-store-101', addUs: 500_000 } },
+    5.108,
+  );
   const frame = engine.frame();
   const bar = targetBarWords({ frame, scenario: engine.doc, changefeed: 'cf-1' }, undefined).join('');
   expect(bar).toMatch(/^\d\.\d s behind; [23],\d{3} changes wait, and the sink is losing ground$/);
@@ -47,6 +50,9 @@ test('the page tells of a higher load, its backlog, and how long that took to dr
   while (engine.frame().outcome.delivery[0]?.cause !== null) engine.advance(engine.at + 100_000);
   const took = ((engine.at - repairedAt) / US_PER_S).toFixed(1);
   expect(sentence()).toBe(`You repaired the disk of the downstream store. Catching up took ${took} s.`);
+  engine.advance(engine.at + US_PER_S);
+  expect(engine.frame().sinkBacklogs[0]?.latePeriods.length).toBeGreaterThan(1);
+  expect(sentence()).toContain(`Catching up took ${took} s.`);
 });
 
 test('without writes, the resolved ts is said and seen to go on', () => {

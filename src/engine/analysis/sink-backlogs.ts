@@ -22,6 +22,8 @@ import { infoOfChangefeed } from '../servers/changefeeds.ts';
 const TREND_SAMPLES = US_PER_S / SAMPLE_INTERVAL_US;
 /** Sinks write in batches. So a backlog is level unless it has moved by this many changes, and by this share of the new ones. */
 const TREND_MIN = { changes: 10, share: 0.2 };
+/** The lag is a sawtooth, so it may cross its limit several times on the way down. The period that a repair ended must outlast these. */
+const PERIODS_KEPT = 16;
 
 const ALL_KEYS: KeyRange = { startKey: '', endKey: '' };
 
@@ -32,7 +34,7 @@ interface Backlog {
   readonly waiting: Map<string, Ts>;
   added: number;
   samples: readonly { readonly added: number; readonly changes: number }[];
-  late: SinkBacklogRow['late'];
+  latePeriods: SinkBacklogRow['latePeriods'];
 }
 
 /** Counts the changes that wait for each changefeed's sinks, wherever they are: in a store, on their way, or in a capture. */
@@ -66,7 +68,7 @@ export class SinkBacklogs {
     this.backlogs = new Map();
     this.rows = [...changefeedLags(run)].map(([changefeed, { ts, ageUs }]) => {
       const backlog: Backlog = {
-        ...(before.get(changefeed) ?? { waiting: new Map(), added: 0, samples: [], late: null }),
+        ...(before.get(changefeed) ?? { waiting: new Map(), added: 0, samples: [], latePeriods: [] }),
         scope: scopeOf(changefeed, run),
       };
       this.backlogs.set(changefeed, backlog);
@@ -75,11 +77,16 @@ export class SinkBacklogs {
       backlog.samples = [...backlog.samples.slice(1 - TREND_SAMPLES), now];
       const limitUs = checkpointLagLimitUs(scenario, infoOfChangefeed(changefeed, world));
       const isLate = ts !== TS_ZERO && ageUs > limitUs;
-      if (backlog.late?.until !== null)
-        backlog.late = isLate ? { from: world.now, until: null } : backlog.late;
-      else if (!isLate) backlog.late = { ...backlog.late, until: world.now };
+      const last = backlog.latePeriods.at(-1);
+      if (isLate && last?.until !== null)
+        backlog.latePeriods = [
+          ...backlog.latePeriods.slice(1 - PERIODS_KEPT),
+          { from: world.now, until: null },
+        ];
+      else if (!isLate && last?.until === null)
+        backlog.latePeriods = [...backlog.latePeriods.slice(0, -1), { from: last.from, until: world.now }];
       const trend = trendOf(now.changes - first.changes, now.added - first.added);
-      return { changefeed, changes: now.changes, trend, late: backlog.late };
+      return { changefeed, changes: now.changes, trend, latePeriods: backlog.latePeriods };
     });
   }
 

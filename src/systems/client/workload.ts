@@ -33,13 +33,12 @@ export type Move =
   | { readonly type: 'op'; readonly op: OpSpec }
   /** Waits until all threads have come here, and then for `meetingUs`. */
   | { readonly type: 'meet' }
-  /** Looks again a little later. */
-  | { readonly type: 'idle' }
   | { readonly type: 'done' };
 
 export const MEET: Move = { type: 'meet' };
-const IDLE: Move = { type: 'idle' };
 export const DONE: Move = { type: 'done' };
+/** The thread does nothing, and asks again a little later. */
+const IDLE = { type: 'idle' } as const;
 
 /** Where a workload stands among those of its client. */
 export interface WorkloadPlace {
@@ -118,7 +117,7 @@ export abstract class Workload {
   abstract next(thread: number, made: number, nowUs: number, rng: () => Rng): Move;
 
   /** Like `next`, but a thread that the factor does not need is idle or done. */
-  moveOf(thread: number, made: number, nowUs: number, rng: () => Rng): Move {
+  moveOf(thread: number, made: number, nowUs: number, rng: () => Rng): Move | typeof IDLE {
     const isAdded = thread >= this.threads;
     if ((isAdded || this.times === 0) && !this.mustGoOn(thread)) {
       if (isAdded && (thread >= this.threadsAt(this.times) || this.active === this.activeAdded)) return DONE;

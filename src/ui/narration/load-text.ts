@@ -1,7 +1,7 @@
 import type { Action } from '../../model/command.ts';
 import type { SinkBacklogRow } from '../../model/frame.ts';
 import { changefeedDeliveryOf } from '../base/lookup.ts';
-import { isTargetOf } from '../causes/sink-trouble.ts';
+import { isTargetOf } from '../base/sink-trouble.ts';
 import { say } from '../strings/index.ts';
 import type { CommandNarrationData } from './command-data.ts';
 import type { TimedSentence } from './describe-episode.ts';
@@ -56,14 +56,10 @@ export function harmlessLoadText(evidence: CommandNarrationData): string {
  */
 export function catchUpText(command: Action, evidence: CommandNarrationData): TimedSentence | null {
   const { frame, at } = evidence;
-  const relieved = frame.sinkBacklogs.flatMap((row) =>
-    row.late !== null &&
-    row.late.from <= at &&
-    at <= (row.late.until ?? at) &&
-    relieves(command, row, evidence)
-      ? { ...row, until: row.late.until }
-      : [],
-  );
+  const relieved = frame.sinkBacklogs.flatMap((row) => {
+    const period = row.latePeriods.find(({ from, until }) => from <= at && at <= (until ?? at));
+    return period !== undefined && relieves(command, row, evidence) ? { ...row, until: period.until } : [];
+  });
   if (relieved.length === 0) return null;
   const until = Math.max(...relieved.map((row) => row.until ?? Infinity));
   if (until < Infinity) return { at: until, words: say.backlog.caughtUp(until - at) };

@@ -23,7 +23,7 @@ const WON: TraceEvent = {
 function lastStep(event: TraceEvent, clockBefore = 0) {
   const experiment: Partial<ExperimentState> = {
     records: [WON, event].map((each, n) => ({ n, at: n, by: 'store-2', item: n, cause: 0, event: each })),
-    before: { leaders: [], spans: [], clocks: [[2, clockBefore as Ts]] },
+    before: { leaders: [], spans: [], clocks: [[2, clockBefore as Ts]], load: FRAME.load },
   };
   const evidence = { at: 0, frame: FRAME, experiment } as CommandNarrationData;
   return leaderTransferProtocolSteps({ do: 'transferLeader', region: 1, store: 2 }, evidence).at(-1);

@@ -9,7 +9,7 @@ import type { Rect } from '../base/geometry.ts';
 import { serverName } from '../base/server-name.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { labelFont, textWidth } from '../base/text-width.ts';
-import { lateBacklogOf } from '../causes/sink-trouble.ts';
+import { lateBacklogOf } from '../base/sink-trouble.ts';
 import { idleCaptureLabels } from './idle-capture.ts';
 import { subscriptionGapLabels, SubscriptionGapOverlay } from './subscription-gaps.tsx';
 import { spanExtentOf } from './render-state.ts';

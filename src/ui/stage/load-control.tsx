@@ -16,7 +16,7 @@ const CHEVRON_PX = 11;
 
 /** Returns the control's texts. A phone has room only for the rate, and × 1 goes without saying. */
 function labelsOf({ times, writesPerS }: LoadRow, isCompact: boolean) {
-  const factor = isCompact || times <= 1 ? '' : say.load.factor(times);
+  const factor = isCompact || times <= 1 ? '' : `${say.load.factor(times)} ·`;
   return { factor, rate: `${writesPerS}/s`, hasChevron: factor === '' && !isCompact };
 }
 

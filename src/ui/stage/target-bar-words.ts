@@ -11,7 +11,7 @@ import {
   changefeedLagUs,
   missingOrLostLabel,
 } from '../base/lookup.ts';
-import { lateBacklogOf, waitsForTargetFault } from '../causes/sink-trouble.ts';
+import { lateBacklogOf, waitsForTargetFault } from '../base/sink-trouble.ts';
 import { say } from '../strings/index.ts';
 import type { StageRowProps } from './stage-button.tsx';
 

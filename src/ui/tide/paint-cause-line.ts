@@ -5,7 +5,7 @@ import { clamp, overlaps, rect } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import { drawDot, stroke, penTextWidth, drawText, type TextStyle } from '../base/pen.ts';
 import type { RootCauseLine } from '../causes/root-cause-line.ts';
-import { isTargetOf } from '../causes/sink-trouble.ts';
+import { isTargetOf } from '../base/sink-trouble.ts';
 import { cellExtentOf } from '../stage/key-axis.ts';
 import type { KeyAxisColumn } from '../stage/key-axis.ts';
 import { pdMemberBoxes } from '../stage/layout.ts';

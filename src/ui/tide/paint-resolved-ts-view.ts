@@ -26,7 +26,7 @@ import { lagCurveOf, spanExtentOf, highlightedWorstLagUs, xOfWrite } from '../st
 import type { PaintContext } from '../stage/render-state.ts';
 import { paintLineToRootCause, TIMESTAMP_STRIP_PX } from './paint-cause-line.ts';
 import { lineToRootCause } from '../causes/root-cause-line.ts';
-import { waitsForTargetFault } from '../causes/sink-trouble.ts';
+import { waitsForTargetFault } from '../base/sink-trouble.ts';
 import type { Checkpoint, LagCurve } from '../../model/journal.ts';
 import { isCompleteToCheckpoint, isResolvedTsProvenWrong } from '../../model/proven-wrong.ts';
 

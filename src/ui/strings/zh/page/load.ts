@@ -25,7 +25,7 @@ export const loadStringsZh: TranslationOf<typeof english> = {
     sameLatency: '写入延迟不变。',
     conflicts: (share, before) => `因冲突而中止的尝试占 ${percent(share)}，此前为 ${percent(before)}。`,
     tideGoesOn: '没有写入，resolved ts 照样推进。',
-    trySlowing: (target) => `试试让“${target}”变慢。`,
+    trySlowing: (target) => `试试拖慢“${target}”。`,
   },
   backlog: {
     waits: (changes, trend) => `；积压 ${formatCount(changes)} 条变更，${TRENDS[trend][0]}`,

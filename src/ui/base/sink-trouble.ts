@@ -1,7 +1,7 @@
 import type { Frame, SinkBacklogRow } from '../../model/frame.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { DOWNSTREAM_CLUSTER_TARGET_ID } from '../../model/outcome.ts';
-import { changefeedDeliveryOf } from '../base/lookup.ts';
+import { changefeedDeliveryOf } from './lookup.ts';
 
 /** True if the process is a changefeed's target, or a server of the downstream cluster to which the changefeed writes. */
 export function isTargetOf(frame: Frame, changefeed: string | null, process: ProcessId): boolean {
@@ -28,6 +28,6 @@ export function lateBacklogOf(
   changefeed: string | null,
 ): SinkBacklogRow | undefined {
   return sinkBacklogs.find(
-    (row) => row.changefeed === changefeed && row.late?.until === null && row.changes > 0,
+    (row) => row.changefeed === changefeed && row.latePeriods.at(-1)?.until === null && row.changes > 0,
   );
 }
