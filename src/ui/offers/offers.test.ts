@@ -70,7 +70,7 @@ describe('offeredActionsFor', () => {
     expect(commands('link:az-2/az-3')).toHaveLength(4);
   });
 
-  it('offers to cut a zone, and to heal it', () => {
+  it('offers to cut a zone or one of its links, and to heal it', () => {
     const fault = {
       id: 'cut-az-2',
       fault: 'partition-az',
@@ -79,7 +79,12 @@ describe('offeredActionsFor', () => {
     };
     const offers = offeredActionsFor({ ...frame, faults: [fault] }, 'az:az-2');
     const cutting = offers.filter((offer) => offer.group === 'faults' && isOneClickAction(offer));
-    expect(cutting.map(textOf)).toEqual(['fault id=cut-az-2 fault=partition-az az=az-2', 'heal id=cut-az-2']);
+    expect(cutting.map(textOf)).toEqual([
+      'fault id=cut-az-2 fault=partition-az az=az-2',
+      'fault id=cut-az-1-az-2 fault=cut-link from=az:az-1 to=az:az-2',
+      'fault id=cut-az-2-az-3 fault=cut-link from=az:az-2 to=az:az-3',
+      'heal id=cut-az-2',
+    ]);
   });
 });
 
