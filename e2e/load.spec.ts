@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
-import { expect, frameOf, openAt, pause, seek, test } from './helpers.ts';
+import { openDemo } from '../src/playwright/index.ts';
+import { expect, frameOf, freshTest, openAt, pause, seek, test } from './helpers.ts';
 
 async function skip(page: Page, seconds: number): Promise<void> {
   await page.evaluate(() => window.raftide.idle());
@@ -47,9 +48,20 @@ test('the page says why a factor or a form is missing', async ({ page }) => {
   );
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+k');
-  await page.getByRole('combobox').fill('Begin a transaction');
-  await expect(page.getByRole('option').first()).toContainText('no bank workload');
-  await page.getByRole('combobox').fill('QPS');
-  await expect(page.getByRole('option').first()).toContainText('Set the load');
+  const search = page.getByRole('dialog').getByRole('combobox');
+  await search.fill('Begin a transaction');
+  await expect(page.getByRole('dialog').getByRole('option').first()).toContainText('no bank workload');
+  for (const word of ['QPS', 'rate', 'load']) {
+    await search.fill(word);
+    await expect(page.getByRole('option', { name: /^Set the load …/ })).toBeVisible();
+  }
   await page.keyboard.press('Escape');
+});
+
+freshTest('the driver sets the load', async ({ page }) => {
+  const demo = await openDemo('first-light', { url: './', pace: 0, rate: 5, timeout: '1m', page, at: '3s' });
+  expect(await demo.do('setLoad times=10')).toMatch(
+    /^You set the load to × 10\. Writes went from \d\d to \d{3} /,
+  );
+  await expect(demo.do('setLoad times=-1')).rejects.toThrow('expected a whole number from 0 to 100');
 });
