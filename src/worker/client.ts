@@ -34,6 +34,14 @@ export interface WorkerPort extends Endpoint {
   terminate(): void;
 }
 
+let lastWorkerThatThrew: WorkerPort | null = null;
+
+/** Keeps a failed worker alive until another one throws, because the console can show its error's source lines only while it lives. */
+function keepForDebugging(worker: WorkerPort): void {
+  lastWorkerThatThrew?.terminate();
+  lastWorkerThatThrew = worker;
+}
+
 export interface ClientOptions {
   /** Starts a worker. It is passed in because only `src/app` may start one. */
   readonly startWorker: () => WorkerPort;
@@ -137,7 +145,7 @@ class Client implements EngineClient {
   document: Calls['document'] = () => this.call(async () => this.remote.document());
 
   restart(): Promise<Result<unknown>> {
-    this.worker.terminate();
+    this.endWorker();
     this.fail(new EngineCrash('the engine is being restarted'));
     this.crash = null;
     this.frames = new FrameUnpacker();
@@ -151,8 +159,12 @@ class Client implements EngineClient {
   }
 
   close(): void {
-    this.worker.terminate();
+    this.endWorker();
     this.fail(new EngineCrash(ENGINE_CLOSED_ERROR));
+  }
+
+  private endWorker(): void {
+    if (this.worker !== lastWorkerThatThrew) this.worker.terminate();
   }
 
   private change(
@@ -216,8 +228,7 @@ class Client implements EngineClient {
           resolve(value);
         },
         (error: unknown) => {
-          // The page shows only the message, so the console gets the stack.
-          if (worker === this.worker && this.crash === null) globalThis.reportError?.(error);
+          if (worker === this.worker && this.crash === null) keepForDebugging(worker);
           this.onFailed(worker, error instanceof Error ? error.message : String(error));
           reject(this.crash ?? new EngineCrash(String(error)));
         },

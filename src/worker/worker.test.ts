@@ -243,7 +243,12 @@ describe('a worker that fails', () => {
     await engine.load(story());
     await expect(engine.seek(5, 10)).rejects.toThrow('replay differs from the recorded run');
     expect(crashes).toEqual(['replay differs from the recorded run']);
+    // Only the last worker that threw stays alive, for the console.
+    await engine.restart();
+    expect(workers.map(({ terminated }) => terminated)).toEqual([false, false]);
+    await expect(engine.seek(5, 10)).rejects.toThrow('replay differs from the recorded run');
     engine.close();
+    expect(workers.map(({ terminated }) => terminated)).toEqual([true, false]);
   });
 });
 
