@@ -77,15 +77,28 @@ function everywhereNode(node) {
  * Breaches of what holds where a run is computed.
  *
  * @param {ModuleFacts} facts
+ * @param {string} [file]
  * @returns {{ line: number, what: string }[]}
  */
-export function inPureFolders(facts) {
+export function inPureFolders(facts, file) {
   const found = [];
   for (const node of facts.nodes) {
+    if (file === REAL_TIMES && convertsTime(node)) continue;
     const what = pureNode(node);
     if (what !== null) found.push({ line: facts.lineAt(node.start), what });
   }
   return found;
+}
+
+/** The file that reads the dates and 64-bit timestamps of real clusters. */
+const REAL_TIMES = 'src/dump/time.ts';
+
+/** True for `BigInt`, `Date.UTC` and `new Date(ms).toISOString`, which read no clock and no time zone. @param {Node} node */
+function convertsTime({ name, parent }) {
+  if (name !== 'Date') return name === 'BigInt';
+  const isConstructed = Array.isArray(parent?.arguments) && parent.arguments.length === 1;
+  const member = /** @type {Node | undefined} */ ((isConstructed ? parent.parent : parent)?.property);
+  return member?.name === (isConstructed ? 'toISOString' : 'UTC');
 }
 
 /** @param {Node} node @returns {string | null} */

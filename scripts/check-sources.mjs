@@ -24,7 +24,7 @@ export function checkSources(sources, exists) {
     report(everywhere(facts));
     if (!isTest(file)) report(ownSums(file, facts));
     if (!isTest(file) && file.startsWith('src/ui/')) report(untaggedMarks(facts));
-    if (!isTest(file) && folderOf(file)?.pure === true) report(inPureFolders(facts));
+    if (!isTest(file) && folderOf(file)?.pure === true) report(inPureFolders(facts, file));
     if (!isTest(file) && !workerStarters.some((folder) => file.startsWith(folder)))
       report(workerStarts(facts));
 

@@ -80,7 +80,10 @@ const BELOW_UI = [
   'src/database/client.ts',
 ];
 
+const BYTES = '@exodus/bytes';
+
 const UI_PACKAGES = [
+  BYTES,
   'cmdk',
   'd3-array',
   'd3-scale',
@@ -96,14 +99,19 @@ const UI_PACKAGES = [
 
 /** @type {readonly Folder[]} */
 const listed = [
-  { path: BASE, may: [], pure: true },
+  { path: BASE, may: [], packages: [BYTES, 'dequal'], pure: true },
   { path: MODEL, may: [BASE], pure: true },
-  { path: FORMATS, may: [BASE, MODEL], pure: true },
+  { path: FORMATS, may: [BASE, MODEL], packages: [BYTES], pure: true },
   { path: SIM, may: [BASE, MODEL], pure: true },
   { path: RAFT, may: [BASE], pure: true },
   { path: FAULTS, may: [BASE, MODEL], pure: true },
   { path: CHECKS, may: [BASE, MODEL], packages: ['sorted-btree'], pure: true },
-  { path: SCENARIO, may: [BASE, MODEL], packages: ['valibot', '@valibot/to-json-schema'], pure: true },
+  {
+    path: SCENARIO,
+    may: [BASE, MODEL],
+    packages: ['valibot', '@valibot/to-json-schema', BYTES, 'fastest-levenshtein', 'jsonc-parser'],
+    pure: true,
+  },
   // Facts about real clusters share only `model/placement` with the simulated PD, so a test can compare them.
   { path: DUMP, may: [BASE, MODEL, SCENARIO], packages: ['yaml'], pure: true },
   // The search decides what to run and runs nothing, so that the page can steer it without loading the engine.
@@ -139,6 +147,7 @@ const listed = [
   {
     path: ENGINE,
     may: [BASE, MODEL, FORMATS, SIM, RAFT, SYSTEMS, FAULTS, CHECKS, SCENARIO, HUNT],
+    packages: [BYTES],
     pure: true,
   },
   // SQLite beside a run: never a part of it.
@@ -154,7 +163,7 @@ const listed = [
   {
     path: 'src/app/',
     may: [BASE, MODEL, SCENARIO, HUNT, WORKER, UI, 'src/database/'],
-    packages: ['react', 'react-dom'],
+    packages: ['react', 'react-dom', BYTES],
   },
   // What the package and the command line share.
   { path: HEADLESS, may: [BASE, MODEL, FAULTS, CHECKS, SCENARIO, ENGINE, DUMP], pure: true },
@@ -188,7 +197,7 @@ const listed = [
     ],
     // It gets the outcome from a report, and effects from the engine's entry point.
     never: ['src/engine/outcome/', 'src/engine/analysis/'],
-    packages: ['node:*'],
+    packages: ['node:*', BYTES, 'sirv', 'valibot'],
   },
 ];
 

@@ -25,6 +25,14 @@ describe('the tree', () => {
   });
 });
 
+test('the file of real times may convert dates, but read neither the clock nor the time zone', () => {
+  const breaches = (/** @type {string} */ code) =>
+    breachesIn({ 'src/dump/time.ts': `export const a = ${code};` });
+  expect(breaches('[Date.UTC(2024), new Date(0).toISOString(), BigInt(1)]')).toEqual([]);
+  for (const code of ['Date.now()', 'new Date().toISOString()', 'new Date(0).getHours()'])
+    expect(breaches(code)).toHaveLength(1);
+});
+
 describe('imports', () => {
   test('that go down the list pass', () => {
     const clean = breachesIn({

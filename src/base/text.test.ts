@@ -7,11 +7,11 @@ const anyText = fc.string({
   unit: fc.oneof(fc.nat(0xff), fc.nat(0xffff)).map((n) => String.fromCharCode(n)),
 });
 
-test('a file reads the same in each encoding, with a byte-order mark and without', () => {
+test('a file reads the same in UTF-8, with a byte-order mark and without, and in UTF-16', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'grapheme' }), fc.constantFrom('', '\ufeff'), (rest, mark) => {
       const text = `{${rest}`;
-      const wide = () => Buffer.from(mark + text, 'utf16le');
+      const wide = () => Buffer.from(`\ufeff${text}`, 'utf16le');
       for (const bytes of [Buffer.from(mark + text), wide(), wide().swap16()])
         expect(decodeText(bytes)).toBe(text);
     }),

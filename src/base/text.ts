@@ -1,17 +1,5 @@
-/** Node and browsers both have `TextDecoder`, but the engine is compiled without the types of either. */
-declare const TextDecoder: new (encoding: string) => { decode(bytes: Uint8Array): string };
-
-/** Decodes a text file: UTF-8, or the UTF-16 of Windows PowerShell, with or without a byte-order mark. */
-export function decodeText(bytes: Uint8Array): string {
-  return new TextDecoder(encodingOf(bytes)).decode(bytes);
-}
-
-function encodingOf([first, second]: Uint8Array): string {
-  // Without a byte-order mark, the first character decides: it is ASCII in every file that Raftide reads.
-  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
-  if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be';
-  return 'utf-8';
-}
+/** Decodes a text file: UTF-8, or UTF-16 with a byte-order mark, as Windows PowerShell writes it. */
+export { legacyHookDecode as decodeText } from '@exodus/bytes/encoding-lite.js';
 
 /** Matches characters that control a terminal, change the text direction, or are illegal in XML. Newlines and tabs do not match. */
 const CONTROL = /(?![\n\t])[\p{Cc}\p{Cs}\u202a-\u202e\u2066-\u2069\ufffe\uffff]/gu;

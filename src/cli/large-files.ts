@@ -1,3 +1,4 @@
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 import { fail, ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
 import type { Io } from './io.ts';
@@ -45,11 +46,12 @@ export async function readLargeFiles(
  * checked first, because allocating a string that does not fit ends every thread.
  */
 function decodedSize(bytes: Uint8Array): number {
-  // UTF-16 input with a byte order mark is counted at its own size. A UTF-8 byte order mark is skipped.
-  if ((bytes[0] ?? 0) >= 0xfe) return bytes.length;
+  const marked = getBOMEncoding(bytes);
+  // UTF-16 takes at most its own size.
+  if (marked !== null && marked !== 'utf-8') return bytes.length;
   let characters = 0;
   let width = 1;
-  for (let i = bytes[0] === 0xef && bytes[1] === 0xbb ? 3 : 0; i < bytes.length; i++) {
+  for (let i = marked === null ? 0 : 3; i < bytes.length; i++) {
     const byte = bytes[i] ?? 0;
     if (byte < 0x80 || byte >= 0xc0) characters++;
     if (byte >= 0xc4) width = 2;

@@ -12,33 +12,16 @@ const LOGICAL = 262_144;
 
 export const plausibleTimeOrNull = (ms: number): number | null => (ms >= EARLIEST && ms < LATEST ? ms : null);
 
-/**
- * Returns the physical part of a PD timestamp; null if it is not plausible. The timestamp exceeds a safe integer, so this uses long
- * division.
- */
+/** Returns the physical part of a PD timestamp, which as a whole exceeds a safe integer; null if it is not plausible. */
 export function tsoPhysicalMs(digits: string | undefined): number | null {
   if (digits === undefined || !/^\d{1,20}$/.test(digits)) return null;
-  let ms = 0;
-  let rest = 0;
-  for (const digit of digits) {
-    rest = rest * 10 + Number(digit);
-    ms = ms * 10 + Math.floor(rest / LOGICAL);
-    rest %= LOGICAL;
-  }
-  return plausibleTimeOrNull(ms);
+  return plausibleTimeOrNull(Number(BigInt(digits) / BigInt(LOGICAL)));
 }
 
 /** Returns the age of a PD timestamp at the time `atMs`, in milliseconds; null if either is unknown. */
 export function tsoAgeMs(tso: string | undefined, atMs: number | null): number | null {
   const ms = tsoPhysicalMs(tso);
   return ms === null || atMs === null ? null : Math.max(0, atMs - ms);
-}
-
-/** Returns the days from 1970 to the start of a month, correct up to 2099. Months count from 0 and may exceed 11. */
-function daysTo(year: number, month: number): number {
-  const years = year - 1970 + Math.floor(month / 12);
-  const before = [0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334][month % 12] ?? 0;
-  return years * 365 + Math.floor((years + (month % 12 > 1 ? 2 : 1)) / 4) + before;
 }
 
 const MOMENT = /^(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d):(\d\d):(\d\d)(?:\.(\d+))? ?(?:Z|([+-])(\d\d):?(\d\d))/;
@@ -52,19 +35,13 @@ export function parseTimeMs(text: string): number | null {
   if (found === null) return null;
   const part = (i: number): number => Number(found[i] ?? 0);
   const zone = (found[8] === '-' ? -1 : 1) * (part(9) * HOUR + part(10) * MINUTE);
-  const days = daysTo(part(1), part(2) - 1) + part(3) - 1;
   const ms = Number((found[7] ?? '').padEnd(3, '0').slice(0, 3));
-  return plausibleTimeOrNull(days * DAY + part(4) * HOUR + part(5) * MINUTE + part(6) * SECOND + ms - zone);
+  return plausibleTimeOrNull(Date.UTC(part(1), part(2) - 1, part(3), part(4), part(5), part(6), ms) - zone);
 }
 
 /** Formats a time as `2024-01-22 08:01:38 UTC`. */
 export function formatUtc(ms: number): string {
-  const days = Math.floor(ms / DAY);
-  let month = Math.floor(days / 31);
-  while (daysTo(1970, month + 1) <= days) month++;
-  const two = (value: number): string => String(Math.floor(value)).padStart(2, '0');
-  const date = [1970 + month / 12, (month % 12) + 1, days - daysTo(1970, month) + 1].map(two).join('-');
-  return `${date} ${[(ms % DAY) / HOUR, (ms % HOUR) / MINUTE, (ms % MINUTE) / SECOND].map(two).join(':')} UTC`;
+  return `${new Date(ms).toISOString().slice(0, 19).replace('T', ' ')} UTC`;
 }
 
 const UNITS: Readonly<Record<string, number>> = { h: HOUR, m: MINUTE, s: SECOND, ms: 1, ns: 1e-6 };

@@ -2,7 +2,6 @@ import { expect, test } from 'vitest';
 import { recordKey } from '../model/record-key.ts';
 import { ACCOUNTS_TABLE, encodeRow } from '../model/table-row.ts';
 import { composeTs } from '../model/ts.ts';
-import { encodeBase64 } from './base64.ts';
 import { canalJson, canalWatermark } from './canal-json.ts';
 import { csvLine } from './csv.ts';
 import {
@@ -133,7 +132,6 @@ test('hashes are the published ones', () => {
   expect(murmur3('')).toBe(0);
   expect(murmur3('test')).toBe(0xba6bd213);
   expect(murmur3('Hello, world!')).toBe(0xc0363e43);
-  expect(encodeBase64('Raftide')).toBe(Buffer.from('Raftide').toString('base64'));
 });
 
 test('a change goes to the partition that its rule names', () => {

@@ -1,7 +1,8 @@
+import { toBase64 } from '@exodus/bytes/base64.js';
+import { utf8fromStringLoose } from '@exodus/bytes/utf8.js';
 import type { CommittedDdlJob } from '../model/catalogue.ts';
 import type { Ts } from '../model/ts.ts';
 import { expandPadding } from '../model/value.ts';
-import { encodeBase64, toUtf8ByteString } from './base64.ts';
 import { TIDB_DDL_ACTION_CODES, ddlStatement, tableAfterDdlJob } from './ddl.ts';
 import type { KeyValueChange, ColumnInfo, RowChange } from './row-change.ts';
 import { toUnixMs, formatRealTso } from '../model/wire-time.ts';
@@ -69,13 +70,15 @@ export function apiV2Key(key: string): string {
   return `r\0\0\0${key}`;
 }
 
+/** Encodes the UTF-8 bytes of a text. A lone surrogate becomes U+FFFD, as in Go. */
+const base64 = (text: string): string => toBase64(utf8fromStringLoose(text));
+
 /** Encodes a raw key's change as an Open Protocol event of TiKV-CDC (migration: cdc/cdc/sink/codec/json.go). */
 export function encodeOpenRawKvChange({ key, value, ts, expireS }: KeyValueChange): OpenProtocolEvent {
   const ex = expireS === undefined ? '' : `,"ex":${toUnixMs(expireS * 1_000) / 1_000}`;
-  const v =
-    value === null || value === '' ? '' : `,"v":"${encodeBase64(toUtf8ByteString(expandPadding(value)))}"`;
+  const v = value === null || value === '' ? '' : `,"v":"${base64(expandPadding(value))}"`;
   return {
-    key: `{"ts":${formatRealTso(ts)},"k":"${encodeBase64(apiV2Key(key))}","t":${RAW}}`,
+    key: `{"ts":${formatRealTso(ts)},"k":"${base64(apiV2Key(key))}","t":${RAW}}`,
     value: value === null ? `{"op":${RAW_DELETE}}` : `{"op":${RAW_PUT}${v}${ex}}`,
   };
 }

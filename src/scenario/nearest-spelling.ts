@@ -1,3 +1,5 @@
+import { distance as editDistance } from 'fastest-levenshtein';
+
 /** Up to `limit` of `candidates` that a person who typed `word` may have meant, best first. */
 export function nearestSpellings(word: string, candidates: readonly string[], limit = 3): string[] {
   const wanted = word.toLowerCase();
@@ -30,18 +32,4 @@ function sameLetters(a: string, b: string): boolean {
 
 function sortedLetters(word: string): string {
   return word.split('').sort().join('');
-}
-
-/** Returns the number of insertions, deletions and replacements that turn `a` into `b`. */
-function editDistance(a: string, b: string): number {
-  let previous = Array.from({ length: b.length + 1 }, (_, i) => i);
-  for (let i = 1; i <= a.length; i++) {
-    const row = [i];
-    for (let j = 1; j <= b.length; j++) {
-      const replaced = (previous[j - 1] ?? 0) + (a[i - 1] === b[j - 1] ? 0 : 1);
-      row.push(Math.min(replaced, (previous[j] ?? 0) + 1, (row[j - 1] ?? 0) + 1));
-    }
-    previous = row;
-  }
-  return previous[b.length] ?? 0;
 }

@@ -7,9 +7,8 @@ import { parseAction, parseTimedCommand } from './actions/parse-action.ts';
 import { decodeLink, encodeLink } from './link/codec.ts';
 import { DEFAULT_CLUSTER, DEFAULT_CONFIG, FAST_TIMERS_CONFIG } from './document/defaults.ts';
 import type { ScenarioDoc } from './document/document.ts';
-import { deflateAscii } from './link/deflate.ts';
+import { packPayload } from './link/payload.ts';
 import { checksum } from './link/checksum.ts';
-import { encodeBase64Url } from './link/base64url.ts';
 import { libraryDoc, libraryList } from './library/index.ts';
 import { LIMITS } from './document/limits.ts';
 import { sortCommands } from './document/commands.ts';
@@ -320,8 +319,8 @@ describe('damaged links', () => {
           fc.json().map((json) => `{"doc":${json}}`),
         ),
         async (json) => {
-          const packed = await deflateAscii(`{"sum":"${checksum(json)}",${json.slice(1)}`);
-          const decoded = await decodeLink(`#/run/v1.${packed.ok ? encodeBase64Url(packed.value) : ''}`);
+          const packed = await packPayload(`{"sum":"${checksum(json)}",${json.slice(1)}`);
+          const decoded = await decodeLink(`#/run/v1.${packed}`);
           expect(decoded.ok ? '' : decoded.error).toMatch(/^link: [^\n]+$/);
         },
       ),
@@ -330,8 +329,8 @@ describe('damaged links', () => {
   });
 
   test('that unpack to far more than a run are stopped at the bound', async () => {
-    const bomb = await deflateAscii('a'.repeat(30_000_000));
-    const link = `#/run/v1.${bomb.ok ? encodeBase64Url(bomb.value) : ''}`;
+    const bomb = await packPayload('a'.repeat(30_000_000));
+    const link = `#/run/v1.${bomb}`;
     expect(link.length).toBeLessThan(LIMITS.linkChars);
     expect(await decodeLink(link)).toEqual({
       ok: false,

@@ -1,9 +1,9 @@
+import { fromBase64url, toBase64url } from '@exodus/bytes/base64.js';
 import { assert, must } from '../base/assert.ts';
 import type { Rng } from '../base/rng.ts';
-import { decodeBase64Url, encodeBase64Url } from './link/base64url.ts';
 import { checksum } from './link/checksum.ts';
 import { encodeLink } from './link/codec.ts';
-import { deflateAscii } from './link/deflate.ts';
+import { packPayload } from './link/payload.ts';
 import type { ScenarioDoc } from './document/document.ts';
 import { libraryDoc } from './library/index.ts';
 import { LIMITS } from './document/limits.ts';
@@ -38,8 +38,8 @@ const STRANGE = [
 
 /** Returns a link with arbitrary JSON text as its payload, compressed and checksummed as {@link encodeLink} does it. Its version is the document's. */
 export async function linkWithPayload(json: string): Promise<string> {
-  const bytes = await deflateAscii(`{"sum":"${checksum(json)}",${json.slice(1)}`);
-  return `#/run/v${/"v":(\d+)/.exec(json)?.[1] ?? DOCUMENT_VERSION}.${bytes.ok ? encodeBase64Url(bytes.value) : ''}`;
+  const payload = await packPayload(`{"sum":"${checksum(json)}",${json.slice(1)}`);
+  return `#/run/v${/"v":(\d+)/.exec(json)?.[1] ?? DOCUMENT_VERSION}.${payload}`;
 }
 
 /** Returns valid links of very different runs: a built-in scenario, one with added commands, and a custom document. */
@@ -132,19 +132,19 @@ function twice(rng: Rng, link: string): string {
 
 function flipped(rng: Rng, link: string): string {
   const query = link.indexOf('?');
-  const bytes = decodeBase64Url(link.slice(RUN.length, query < 0 ? undefined : query));
-  if (!link.startsWith(RUN) || bytes === null) return changed(rng, link);
+  if (!link.startsWith(RUN)) return changed(rng, link);
+  const bytes = fromBase64url(link.slice(RUN.length, query < 0 ? undefined : query));
   for (let n = 1 + rng.below(3); n > 0; n--) {
     const at = rng.below(bytes.length);
     bytes[at] = (bytes[at] ?? 0) ^ (1 << rng.below(8));
   }
-  return RUN + encodeBase64Url(bytes);
+  return RUN + toBase64url(bytes);
 }
 
 function noise(rng: Rng, length: number): string {
   const bytes = new Uint8Array(Math.ceil((length * 3) / 4));
   for (let i = 0; i < bytes.length; i++) bytes[i] = rng.next() & 0xff;
-  return encodeBase64Url(bytes).slice(0, length);
+  return toBase64url(bytes).slice(0, length);
 }
 
 function parameters(rng: Rng): string {

@@ -1,3 +1,4 @@
+import { toBase64 } from '@exodus/bytes/base64.js';
 import loader from './loader.js?raw';
 
 /** The list of the build's files, written by `scripts/offline.mjs`. */
@@ -95,20 +96,12 @@ async function withFonts(styles: string, folder: string): Promise<string> {
   let text = styles;
   for (const [whole, name] of styles.matchAll(/url\(["']?(?:\.\/)?([\w.-]+\.woff2)["']?\)/g)) {
     const font = await (await get(`${folder}assets/${name}`)).arrayBuffer();
-    text = text.replace(whole, `url(data:font/woff2;base64,${base64(new Uint8Array(font))})`);
+    text = text.replace(whole, `url(data:font/woff2;base64,${toBase64(new Uint8Array(font))})`);
   }
   return text;
 }
 
 async function packed(text: string): Promise<string> {
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('gzip'));
-  return base64(new Uint8Array(await new Response(stream).arrayBuffer()));
-}
-
-function base64(bytes: Uint8Array): string {
-  let text = '';
-  // Encode in chunks, because the number of arguments to a call is limited.
-  for (let i = 0; i < bytes.length; i += 30_000)
-    text += btoa(String.fromCharCode(...bytes.subarray(i, i + 30_000)));
-  return text;
+  return toBase64(new Uint8Array(await new Response(stream).arrayBuffer()));
 }

@@ -1,3 +1,4 @@
+import * as v from 'valibot';
 import { must } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
@@ -143,63 +144,38 @@ function gapOrOverlap(pieces: readonly Piece[], from: number): string | null {
   return missing === 1 ? `shard ${named[0]} is missing` : `shards ${named.join(', ')}${more} are missing`;
 }
 
-type Shape = (value: unknown) => boolean;
+const WHOLE = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const COUNTS = v.record(v.string(), WHOLE);
+const ABOUT_SEED = { seed: WHOLE, words: v.string() };
 
-const isObject = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-const text: Shape = (value) => typeof value === 'string';
-const flag: Shape = (value) => typeof value === 'boolean';
-const whole: Shape = (value) => Number.isSafeInteger(value) && Number(value) >= 0;
-const counts: Shape = (value) => isObject(value) && Object.values(value).every(whole);
-
-function orNull(shape: Shape): Shape {
-  return (value) => value === null || shape(value);
-}
-
-function listOf(shape: Shape): Shape {
-  return (value) => Array.isArray(value) && value.every(shape);
-}
-
-function fields(shapes: Readonly<Record<string, Shape>>): Shape {
-  return (value) => isObject(value) && Object.entries(shapes).every(([name, shape]) => shape(value[name]));
-}
-
-const COVERAGE = fields({
-  ...{ from: whole, to: whole, next: orNull(whole), document: text, version: text },
-  shard: fields({ index: whole, of: whole }),
-  options: fields({ checks: orNull(listOf(text)), shrink: flag, base: text }),
+const FAILURE = v.object({
+  ...ABOUT_SEED,
+  failure: v.string(),
+  atMs: v.pipe(v.number(), v.finite()),
+  commands: v.array(v.string()),
+  link: v.string(),
 });
+const DAMAGE = v.object({ ...ABOUT_SEED, cause: v.nullable(v.string()) });
+const OPTIONS = v.object({ checks: v.nullable(v.array(v.string())), shrink: v.boolean(), base: v.string() });
 
-const TIMERS = fields({ name: text, changes: whole });
-
-const REPORT = fields({
-  ...{ scenario: text, seeds: whole, events: whole, nemesis: flag, mix: flag },
-  ...{
-    deeds: counts,
-    agents: counts,
-    paths: counts,
-    results: (value) => value === undefined || counts(value),
-  },
-  failures: listOf(
-    fields({
-      seed: whole,
-      failure: text,
-      words: text,
-      atMs: Number.isFinite,
-      commands: listOf(text),
-      link: text,
-    }),
-  ),
-  damage: listOf(fields({ seed: whole, words: text, cause: orNull(text) })),
-  notJudged: listOf(fields({ seed: whole, words: text })),
-  refused: listOf(fields({ seed: whole, command: text })),
-  timers: (value) => value === undefined || TIMERS(value),
-  coverage: COVERAGE,
+const REPORT = v.object({
+  ...{ scenario: v.string(), seeds: WHOLE, events: WHOLE, nemesis: v.boolean(), mix: v.boolean() },
+  ...{ deeds: COUNTS, agents: COUNTS, paths: COUNTS, results: v.optional(COUNTS) },
+  failures: v.array(FAILURE),
+  damage: v.array(DAMAGE),
+  notJudged: v.array(v.object(ABOUT_SEED)),
+  refused: v.array(v.object({ seed: WHOLE, command: v.string() })),
+  timers: v.optional(v.object({ name: v.string(), changes: WHOLE })),
+  coverage: v.object({
+    ...{ from: WHOLE, to: WHOLE, next: v.nullable(WHOLE), document: v.string(), version: v.string() },
+    shard: v.object({ index: WHOLE, of: WHOLE }),
+    options: OPTIONS,
+  }),
 });
 
 function isReport(value: unknown): value is SweepReport {
-  if (!REPORT(value)) return false;
-  const { seeds, coverage } = value as SweepReport;
+  if (!v.is(REPORT, value)) return false;
+  const { seeds, coverage } = value;
   const { from, to, next, shard } = coverage;
   const done = { from, to: next === null ? to : next - 1 };
   return from <= to && shard.index < shard.of && seeds === seedCount(done, shard);

@@ -1,4 +1,5 @@
-import { encodeBase64 } from '../../formats/base64.ts';
+import { toBase64 } from '@exodus/bytes/base64.js';
+import { latin1fromString } from '@exodus/bytes/single-byte.js';
 import { createSchemaStatements } from '../../formats/ddl.ts';
 import type { Process } from '../../sim/process.ts';
 import type { WrittenFile } from '../api.ts';
@@ -13,7 +14,7 @@ export function brokerFiles(process: Process): WrittenFile[] {
   const line = ({ key, value }: { readonly key: string; readonly value: string }) =>
     value.startsWith('{')
       ? `${value}\n`
-      : `{"key":"${encodeBase64(key)}","value":"${encodeBase64(value)}"}\n`;
+      : `{"key":"${toBase64(latin1fromString(key))}","value":"${toBase64(latin1fromString(value))}"}\n`;
   return [...brokerActor(process).status()].flatMap(([topic, logs]) =>
     logs.map((log, partition) => ({
       path: `${topic}/${partition}.jsonl`,

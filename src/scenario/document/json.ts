@@ -1,3 +1,5 @@
+import { printParseErrorCode, visit } from 'jsonc-parser';
+import type { ParseErrorCode } from 'jsonc-parser';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
 
@@ -9,73 +11,44 @@ export function parseJson(text: string): Result<unknown> {
     return ok(JSON.parse(json));
   } catch {
     // Each JavaScript engine words its error differently, and often gives no position.
-    const { at, expected } = firstMistake(json);
-    const lines = json.slice(0, at).split('\n');
-    const place = `line ${lines.length}, column ${(lines.at(-1) ?? '').length + 1}`;
-    return fail(`not valid JSON: expected ${expected}, got ${nameOf(json.codePointAt(at))} at ${place}`);
+    return fail(`not valid JSON: ${firstMistake(json)}`);
   }
 }
 
-interface Mistake {
-  readonly at: number;
-  readonly expected: string;
-}
+const EXPECTED: Partial<Record<ReturnType<typeof printParseErrorCode>, string>> = {
+  InvalidSymbol: 'a value, or a name in straight double quotes',
+  PropertyNameExpected: 'a name in straight double quotes',
+  ColonExpected: 'a colon',
+  CommaExpected: 'a comma',
+  CloseBraceExpected: 'a comma or }',
+  CloseBracketExpected: 'a comma or ]',
+  EndOfFileExpected: 'the end of the text',
+  InvalidCommentToken: 'no comments',
+  UnexpectedEndOfString: 'a closing "',
+  InvalidUnicode: 'four hex digits after \\u',
+  InvalidEscapeCharacter: 'an escape such as \\n or \\\\',
+  InvalidCharacter: 'an escape such as \\t for a control character',
+};
 
-const SPACE = /[ \t\r\n]*/y;
-const BARE_VALUE = /true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
-/** Matches a run of plain characters in a JSON string, or one escape. Matching a whole string at once could overflow the stack. */
-const STRING_PART = /[ !#-[\]-\uffff]+|\\["\\/bfnrt]|\\u[\da-fA-F]{4}/y;
-
-/**
- * Finds the first syntax error in a text that `JSON.parse` rejected. It uses its own stack instead of recursion, since the text may be
- * deeply nested.
- */
-function firstMistake(json: string): Mistake {
-  let at = 0;
-  const take = (pattern: RegExp) => {
-    pattern.lastIndex = at;
-    const matches = pattern.test(json);
-    if (matches) at = pattern.lastIndex;
-    return matches;
+/** Describes the first syntax error in a text that `JSON.parse` rejected. */
+function firstMistake(json: string): string {
+  const onError = (code: ParseErrorCode, offset: number, length: number, line: number, column: number) => {
+    const expected = EXPECTED[printParseErrorCode(code)] ?? 'a value';
+    const got = length === 0 ? 'the end of the text' : shown(json.slice(offset, offset + length));
+    throw new SyntaxError(`expected ${expected}, got ${got} at line ${line + 1}, column ${column + 1}`);
   };
-  const takeSign = (sign: string) => {
-    take(SPACE);
-    if (json[at] !== sign) return false;
-    at++;
-    return true;
-  };
-  // These two parsers return a description of what they expected but did not find, or null on success.
-  const restOfString = () => {
-    while (take(STRING_PART));
-    if (json[at] === '\\') return 'an escape such as \\n or \\\\';
-    return json[at] === '"' && takeSign('"') ? null : 'a closing "';
-  };
-  const fieldName = () =>
-    takeSign('"')
-      ? (restOfString() ?? (takeSign(':') ? null : 'a colon'))
-      : 'a name in straight double quotes';
-
-  const closers: string[] = [];
-  for (;;) {
-    const noName = closers.at(-1) === '}' ? fieldName() : null;
-    if (noName !== null) return { at, expected: noName };
-    const closer = ['[]', '{}'].find((pair) => takeSign(pair.charAt(0)))?.charAt(1);
-    if (closer === undefined) {
-      const noValue = takeSign('"') ? restOfString() : !take(BARE_VALUE) && 'a value';
-      if (typeof noValue === 'string') return { at, expected: noValue };
-    } else if (!takeSign(closer)) {
-      closers.push(closer);
-      continue;
-    }
-    while (takeSign(closers.at(-1) ?? '')) closers.pop();
-    if (closers.length === 0) return { at, expected: 'the end of the text' };
-    if (!takeSign(',')) return { at, expected: `a comma or ${closers.at(-1)}` };
+  try {
+    visit(json, { onError }, { disallowComments: true });
+  } catch (error) {
+    if (error instanceof SyntaxError) return error.message;
   }
+  // The parser is recursive, and has run out of stack.
+  return 'expected a few levels of brackets, got thousands';
 }
 
-function nameOf(code: number | undefined): string {
-  if (code === undefined) return 'the end of the text';
-  const sign = String.fromCodePoint(code);
-  if (sign === '\n' || sign === '\r') return 'a line break';
-  return /[\p{C}\p{Z}]/u.test(sign) ? `U+${code.toString(16).toUpperCase().padStart(4, '0')}` : sign;
+/** Returns the start of a token, with invisible characters as their code points. */
+function shown(token: string): string {
+  const codePoint = (char: string) =>
+    `<U+${char.codePointAt(0)?.toString(16).toUpperCase().padStart(4, '0')}>`;
+  return (token.length > 24 ? `${token.slice(0, 24)}…` : token).replaceAll(/(?! )[\p{C}\p{Z}]/gu, codePoint);
 }

@@ -2,8 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { checksum } from './checksum.ts';
 import { decodeLink, encodeLink } from './codec.ts';
 import type { ScenarioDoc } from '../document/document.ts';
-import { deflateAscii } from './deflate.ts';
-import { decodeBase64Url, encodeBase64Url } from './base64url.ts';
+import { packPayload } from './payload.ts';
 import { libraryDoc } from '../library/index.ts';
 import { LIMITS } from '../document/limits.ts';
 import { UNKNOWN_LINK_ORIGIN, NO_VIEWPOINT } from './viewpoint.ts';
@@ -16,8 +15,8 @@ async function errorOf(link: string): Promise<string> {
 }
 
 async function runLink(json: string, sum = checksum(json), version = 1): Promise<string> {
-  const packed = await deflateAscii(`{"sum":"${sum}",${json.slice(1)}`);
-  return `#/run/v${version}.${packed.ok ? encodeBase64Url(packed.value) : ''}`;
+  const packed = await packPayload(`{"sum":"${sum}",${json.slice(1)}`);
+  return `#/run/v${version}.${packed}`;
 }
 
 describe('a link of a library story', () => {
@@ -218,12 +217,4 @@ describe('a link that cannot be read gets one line', () => {
       'link: damaged or cut short: it is not JSON; ask for it again',
     );
   });
-});
-
-test('base64url reads back what it wrote and nothing else', () => {
-  for (const bytes of [[], [0], [255, 254], [1, 2, 3], [250, 0, 128, 7]]) {
-    expect([...(decodeBase64Url(encodeBase64Url(Uint8Array.from(bytes))) ?? [])]).toEqual(bytes);
-  }
-  expect(encodeBase64Url(Uint8Array.from([251, 255]))).toBe('-_8');
-  expect([decodeBase64Url('A'), decodeBase64Url('AB'), decodeBase64Url('+/8')]).toEqual([null, null, null]);
 });

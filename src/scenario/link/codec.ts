@@ -7,10 +7,9 @@ import { withoutSecretsInText } from '../../model/secrets.ts';
 import { parseDuration } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { formatSeconds } from '../actions/index.ts';
-import { decodeBase64Url, encodeBase64Url } from './base64url.ts';
 import { checksum } from './checksum.ts';
 import { displayChoicesToParams, parseDisplayChoiceParam } from './display-choices.ts';
-import { deflateAscii, inflateAscii } from './deflate.ts';
+import { packPayload, unpackPayload } from './payload.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { libraryDoc, libraryList } from '../library/index.ts';
 import { LIMITS } from '../document/limits.ts';
@@ -107,8 +106,7 @@ async function encodePayload(
   ).value;
   const json = ascii(JSON.stringify({ ...origin, ...(ownWords ? { words: 'library' } : {}), doc: body }));
   if (json.length + SUM_HEAD.length + SUM_DIGITS + 2 > LIMITS.linkJsonBytes) return fail(tooLarge());
-  const packed = await deflateAscii(`${SUM_HEAD}${checksum(json)}",${json.slice(1)}`);
-  return packed.ok ? ok(encodeBase64Url(packed.value)) : packed;
+  return ok(await packPayload(`${SUM_HEAD}${checksum(json)}",${json.slice(1)}`));
 }
 
 /** Parses the link of a run: a whole URL or its part from `#` on. Every error is one line that says what is wrong. */
@@ -205,15 +203,14 @@ async function decodeRun(text: string): Promise<Result<LinkedRun>> {
   if (version > DOCUMENT_VERSION)
     return fail(`link: made by a newer Raftide (v${version}); this one reads up to v${DOCUMENT_VERSION}`);
   if (version < 1) return fail(`link: there is no version v${version}`);
-  const bytes = decodeBase64Url(match[2] ?? '');
-  if (bytes === null) return fail(damaged('it is incomplete or has characters that do not belong there'));
-  const inflated = await inflateAscii(bytes, LIMITS.linkJsonBytes);
+  const inflated = await unpackPayload(match[2] ?? '', LIMITS.linkJsonBytes);
   if (!inflated.ok) {
-    return fail(
-      inflated.error === 'damaged'
-        ? damaged('it does not unpack')
-        : `link: its contents are ${inflated.error}`,
-    );
+    const problems = {
+      'not-base64': damaged('it is incomplete or has characters that do not belong there'),
+      'not-deflate': damaged('it does not unpack'),
+      'too-large': `link: its contents are larger than ${LIMITS.linkJsonBytes} bytes`,
+    };
+    return fail(problems[inflated.error]);
   }
   const envelope = openEnvelope(inflated.value);
   if (!envelope.ok) return envelope;

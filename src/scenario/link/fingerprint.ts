@@ -1,6 +1,11 @@
 import { hash32 } from '../../base/hash.ts';
 import type { SimTime } from '../../model/time.ts';
-import { digitChar, digitOf } from './base64url.ts';
+
+/** The digits of a fingerprint: the URL-safe Base64 alphabet (RFC 4648 §5). */
+const DIGITS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
+const digitChar = (digit: number): string => DIGITS.charAt(digit);
+/** Returns the value of one digit; −1 for any other character. */
+const digitOf = (char: string): number => DIGITS.indexOf(char);
 
 /**
  * A run's short fingerprint for links: one digit of its running fingerprint at up to sixteen moments. Whoever replays the link with another

@@ -1,3 +1,4 @@
+import { toBase64 } from '@exodus/bytes/base64.js';
 import { must } from '../../base/assert.ts';
 import { ATTRIBUTION_HEIGHT, type Attribution } from './attribution.ts';
 import { paneToSvg } from './svg.ts';
@@ -43,8 +44,8 @@ export async function embeddedFonts(): Promise<string> {
     .map(async ({ cssText, parentStyleSheet }) => {
       const [, path = ''] = /url\("?([^")]+)/.exec(cssText) ?? [];
       const file = await fetch(new URL(path, parentStyleSheet?.href ?? document.baseURI));
-      const bytes = Array.from(new Uint8Array(await file.arrayBuffer()), (byte) => String.fromCharCode(byte));
-      return cssText.replace(path, `data:font/woff2;base64,${btoa(bytes.join(''))}`);
+      const bytes = new Uint8Array(await file.arrayBuffer());
+      return cssText.replace(path, `data:font/woff2;base64,${toBase64(bytes)}`);
     });
   // If a font cannot be fetched, the exported image falls back to the system's fonts.
   return (await Promise.all(faces.map((face) => face.catch(() => '')))).join('');
