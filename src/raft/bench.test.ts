@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { benchGroup, benchMulti, idleGroups } from './bench.ts';
 
-// Only that the workloads run and count right: figures are for `raftide bench`.
+// These tests check only that the workloads run and count correctly. `raftide bench` measures their speed.
 describe('the benchmarks', () => {
   const clock = (): (() => number) => {
     let ms = 0;

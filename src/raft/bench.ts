@@ -1,6 +1,6 @@
 /**
- * Speed of the core alone: one process, one thread, no disk, no network, no marshalling. Other raft libraries can run the
- * same loads, so the ratio to them means something. Time comes from the caller's clock.
+ * Benchmarks the Raft core alone: one process, one thread, no disk, no network, no marshalling. Other Raft libraries can run the same
+ * loads, so the results are comparable. The caller supplies the clock.
  */
 import { assert } from '../base/assert.ts';
 import { Rng } from '../base/rng.ts';
@@ -8,13 +8,13 @@ import { startNode, type RawNode } from './raw-node.ts';
 import { MemoryStorage } from './storage.ts';
 import type { Entry, Message, Payload, PeerId } from './types.ts';
 
-/** Milliseconds of a monotonic clock. */
+/** Returns the time of a monotonic clock, in milliseconds. */
 export type Now = () => number;
 
-/** One proposal outstanding; 64 outstanding, each by itself; or 64 in one proposal, then drained. */
+/** The load on a group: one outstanding proposal (`seq`), 64 (`pipe`), or 64 entries in one proposal at a time (`batch`). */
 export type GroupLoad = 'seq' | 'pipe' | 'batch';
 
-/** What a run of one group gave. */
+/** The results of a benchmark of one group. */
 export interface GroupFigures {
   readonly entries: number;
   readonly messages: number;
@@ -23,7 +23,7 @@ export interface GroupFigures {
   readonly messagesPerSecond: number;
 }
 
-/** What a run of many groups gave. */
+/** The results of a benchmark of many groups. */
 export interface MultiFigures extends GroupFigures {
   readonly groups: number;
   readonly active: number;
@@ -32,13 +32,13 @@ export interface MultiFigures extends GroupFigures {
 
 /** Proposals outstanding in `pipe`, entries per proposal in `batch`. */
 const WINDOW = 64;
-/** Logs are compacted when they are this long. */
+/** The log length above which a peer compacts its log. */
 const LOG_MAX = 4096;
 const LOG_KEEP = 256;
 
 const PAYLOAD: Payload = Object.freeze({ bytes: 64 });
 
-/** Messages under way, first in, first out, in a ring that is used again and again. */
+/** A FIFO queue of messages in flight, in a ring buffer. */
 class Queue {
   private slots: (Message | null)[] = new Array<Message | null>(64).fill(null);
   private head = 0;
@@ -59,7 +59,7 @@ class Queue {
     return m;
   }
 
-  /** Twice as many slots, so that a mask stays enough to go round. */
+  /** Doubles the ring. Its size stays a power of two, so that indexes wrap with a bit mask. */
   private grow(): void {
     const { slots, head } = this;
     this.slots = [...slots.slice(head), ...slots.slice(0, head), ...slots.map(() => null)];
@@ -67,7 +67,7 @@ class Queue {
   }
 }
 
-/** A group whose peers share one queue of messages. Groups that are served one after the other may share it too. */
+/** A Raft group whose peers share one message queue. Groups that run one after another may share the queue too. */
 class Group {
   readonly nodes: RawNode[] = [];
   readonly applied: number[] = [];
@@ -109,7 +109,7 @@ class Group {
     return node;
   }
 
-  /** Does what a peer asks for until it asks for nothing. */
+  /** Handles a peer's Readies until it has none left. */
   handle(node: RawNode): void {
     while (node.hasReady()) {
       const ready = node.ready();
@@ -130,14 +130,14 @@ class Group {
     }
   }
 
-  /** Delivers until nothing is under way. */
+  /** Delivers messages until the queue is empty. */
   drain(): void {
     while (this.deliver()) {
       // Each delivery may put more into the queue.
     }
   }
 
-  /** Delivers one message; false if there is none. */
+  /** Delivers one message. Returns false if the queue is empty. */
   deliver(): boolean {
     const m = this.queue.shift();
     if (m === null) return false;
@@ -159,7 +159,7 @@ function figures(entries: number, messages: number, ms: number): GroupFigures {
   };
 }
 
-/** Commits `entries` proposals of 64 bytes in one group of `peers`. */
+/** Benchmarks one group of `peers` by committing `entries` proposals of 64 bytes. */
 export function benchGroup(peers: number, load: GroupLoad, entries: number, now: Now): GroupFigures {
   const group = new Group(peers, Rng.fromSeed(1), new Queue());
   const leader = group.elect(1);
@@ -199,7 +199,7 @@ export function benchGroup(peers: number, load: GroupLoad, entries: number, now:
   return figures(committed, group.messages - messages, ms);
 }
 
-/** `groups` groups of 3: per round one tick for every peer and one proposal on each of `active` groups. */
+/** Benchmarks `groups` groups of 3 peers. Each round ticks every peer and proposes one entry in each of `active` groups. */
 export function benchMulti(groups: number, active: number, rounds: number, now: Now): MultiFigures {
   const all = manyGroups(groups);
   const leaders = all.map((group, i) => group.elect((i % 3) + 1));
@@ -225,7 +225,7 @@ export function benchMulti(groups: number, active: number, rounds: number, now: 
   return { ...figures(active * rounds, messages, ms), groups, active, rounds };
 }
 
-/** Builds `groups` elected groups of 3 and gives what keeps them alive; for measuring memory per peer. */
+/** Builds `groups` groups of 3 peers with elected leaders, and returns all peers. Used to measure the memory per peer. */
 export function idleGroups(groups: number): readonly RawNode[] {
   const all = manyGroups(groups);
   all.forEach((group, i) => group.elect((i % 3) + 1));

@@ -1,4 +1,4 @@
-/** A clone has everything of its original, and nothing of it is the original's to change. */
+/** Tests that a clone copies every field of its original, and shares no mutable state with it. */
 import { describe, expect, it } from 'vitest';
 import { Rng } from '../base/rng.ts';
 import { resolveConfig } from './config.ts';
@@ -28,7 +28,7 @@ function scramble<T extends object>(target: T, ...keep: readonly string[]): T {
   return target;
 }
 
-/** Lists and maps of two objects that are one and the same. */
+/** Returns the names of the lists and maps that the two objects share. */
 function shared(one: object, other: object): string[] {
   const theirs = new Map(Object.entries(other));
   return Object.entries(one)

@@ -18,7 +18,7 @@ const change: fc.Arbitrary<ConfChangeSingle> = fc.record({
 });
 const changes = fc.array(change, { maxLength: 6 });
 
-/** One word per peer instead of four lists: where it stands before and after the joint phase. */
+/** A naive model of a membership change, with one state per peer instead of four lists. */
 function dumbChange(
   config: MemberConfig,
   joint: boolean,

@@ -17,20 +17,20 @@ import {
   type PeerId,
 } from './types.ts';
 
-/** The outcome of a membership change, before anything is put in force. */
+/** The result of a membership change, before it is installed. */
 export interface ChangedConfig {
-  /** What is to be put in force. */
+  /** The new configuration. */
   readonly config: MemberConfig;
-  /** Members whose replication starts from nothing: new ones, and ones removed and added again. */
+  /** Members whose replication progress starts from scratch: new members, and members that were removed and added again. */
   readonly fresh: ReadonlySet<PeerId>;
 }
 
-/** The changes of either generation. */
+/** Returns the single changes of a V1 or V2 membership change. */
 export function changesOf(change: AnyConfChange): readonly ConfChangeSingle[] {
   return change.v === 1 ? [change] : change.changes;
 }
 
-/** How a change is carried out: through a joint configuration (and left by itself?), or as one simple step. */
+/** Returns how a change is made: in one simple step, or through a joint configuration that is left automatically or explicitly. */
 export function transitionOf(change: AnyConfChange): 'simple' | 'joint-auto-leave' | 'joint' {
   if (change.v === 1) return 'simple';
   switch (change.transition) {
@@ -43,12 +43,12 @@ export function transitionOf(change: AnyConfChange): 'simple' | 'joint-auto-leav
   }
 }
 
-/** Whether a change asks for nothing but to leave the joint configuration. */
+/** True if the change only asks to leave the joint configuration. */
 export function isLeaveJoint(change: AnyConfChange): boolean {
   return change.v === 2 && change.changes.length === 0 && change.transition === 'auto';
 }
 
-/** A V2 change from its parts; the shape proposals and tests use. */
+/** Builds a V2 membership change without a context. */
 export function confChangeV2(
   changes: readonly ConfChangeSingle[],
   transition: ConfChangeTransition = 'auto',
@@ -56,7 +56,7 @@ export function confChangeV2(
   return { v: 2, transition, changes, context: null };
 }
 
-/** One step that changes at most one voter. */
+/** Returns the configuration after a simple change, which may add or remove at most one voter. */
 export function simpleChange(
   config: MemberConfig,
   changes: readonly ConfChangeSingle[],
@@ -71,7 +71,7 @@ export function simpleChange(
   return ok(edit.result());
 }
 
-/** Puts a second configuration in force beside the present one (paper §6). */
+/** Returns the joint configuration of the current voters and the changed ones (paper §6). */
 export function enterJoint(
   config: MemberConfig,
   autoLeave: boolean,
@@ -87,7 +87,7 @@ export function enterJoint(
   return ok(edit.result());
 }
 
-/** Drops the outgoing half; demoted voters become learners now. */
+/** Leaves a joint configuration: drops the outgoing half, and turns demoted voters into learners. */
 export function leaveJoint(config: MemberConfig): Result<ChangedConfig> {
   if (!isJoint(config)) return fail("can't leave a non-joint config");
   const edit = new Edit(config);
@@ -98,7 +98,7 @@ export function leaveJoint(config: MemberConfig): Result<ChangedConfig> {
   return ok(edit.result());
 }
 
-/** Carries out `change` the way it asks for. */
+/** Returns the configuration after `change`, using the transition that the change asks for. */
 export function changeConfig(config: MemberConfig, change: AnyConfChange): Result<ChangedConfig> {
   if (isLeaveJoint(change)) return leaveJoint(config);
   const transition = transitionOf(change);
@@ -106,7 +106,7 @@ export function changeConfig(config: MemberConfig, change: AnyConfChange): Resul
   return enterJoint(config, transition === 'joint-auto-leave', changesOf(change));
 }
 
-/** The configuration a snapshot or a restart names. */
+/** Rebuilds the configuration from the `ConfState` of a snapshot or of storage. */
 export function restoreConfig(state: ConfState): MemberConfig {
   const config: MemberConfig = {
     incoming: sortedIds(state.voters),
@@ -119,7 +119,7 @@ export function restoreConfig(state: ConfState): MemberConfig {
   return config;
 }
 
-/** Voters in exactly one of the two lists. */
+/** Counts the voters that are in exactly one of the two lists. */
 function votersChanged(before: readonly PeerId[], after: readonly PeerId[]): number {
   const left = before.filter((id) => !after.includes(id)).length;
   return left + after.filter((id) => !before.includes(id)).length;
@@ -142,7 +142,7 @@ class Edit {
     this.autoLeave = config.autoLeave;
   }
 
-  /** Null, or what is wrong with the changes. */
+  /** Applies the changes. Returns an error message, or null on success. */
   apply(changes: readonly ConfChangeSingle[]): string | null {
     for (const change of changes) {
       if (change.nodeId === NONE) continue;
@@ -190,7 +190,7 @@ class Edit {
     if (!this.isMember(id)) this.fresh.add(id);
     if (this.learners.includes(id)) return;
     this.incoming = withoutId(this.incoming, id);
-    // A voter of the outgoing half cannot learn yet: it is demoted when the joint configuration is left.
+    // A voter of the outgoing half cannot be a learner yet. It is demoted when the group leaves the joint configuration.
     if (this.outgoing.includes(id)) this.learnersNext = withId(this.learnersNext, id);
     else this.learners = withId(this.learners, id);
   }
@@ -199,11 +199,11 @@ class Edit {
     this.incoming = withoutId(this.incoming, id);
     this.learners = withoutId(this.learners, id);
     this.learnersNext = withoutId(this.learnersNext, id);
-    // Should it be added again later in the same change, `isMember` is false by then and it starts from nothing.
+    // If a later step of this change adds the peer again, `isMember` is false by then, so its progress starts from scratch.
   }
 }
 
-/** Asserts what every configuration must fulfil, whatever led to it. */
+/** Asserts the invariants that every configuration must satisfy. */
 export function checkInvariants(config: MemberConfig): void {
   for (const id of config.learnersNext) {
     assert(config.outgoing.includes(id), `${id} is in learnersNext but not in the outgoing half`);

@@ -10,7 +10,7 @@ import type { LogSink, PeerId } from './types.ts';
 export type RuleId =
   /** A leader counts replicas only for entries of its own term (paper §5.4.2, figure 8). */
   | 'commit-own-term'
-  /** A vote leaves only after term and vote are durable (paper figure 2, persistent state). */
+  /** A vote is sent only after term and vote are durable (paper figure 2, persistent state). */
   | 'vote-after-persist'
   /** An append is acknowledged only after it is durable. */
   | 'ack-after-persist'
@@ -18,21 +18,21 @@ export type RuleId =
   | 'joint-commit-both-halves'
   /** A voter refuses a candidate whose log is behind its own (paper §5.4.1). */
   | 'vote-log-check'
-  /** A leader skips its whole run of too-new terms after a refusal. */
+  /** After a rejected append, the leader skips all its entries with a term above the hint's, instead of one entry per probe. */
   | 'leader-backtracking'
-  /** A follower skips its whole run of too-new terms in its hint. */
+  /** In its rejection hint, a follower skips all its entries with a term above the rejected one. */
   | 'follower-backtracking'
-  /** A safe read waits until a quorum confirmed the leader. */
+  /** A safe read waits until a quorum has confirmed the leader. */
   | 'read-quorum'
   /** A leader answers no read before it has committed an entry of its own term (etcd#7332). */
   | 'read-own-term'
-  /** Each round of read heartbeats has a context of its own: a late answer confirms no later read (reference PR #397). */
+  /** Each round of read heartbeats has its own context, so a late response cannot confirm a later read (etcd-io/raft#397). */
   | 'read-context-unique'
-  /** No snapshot to a peer that has not been heard from lately. */
+  /** A leader sends snapshots only to peers that were recently active. */
   | 'snapshot-if-active'
-  /** An agent acknowledges for itself only. */
+  /** An agent of follower replication acknowledges only for itself, not for its targets. */
   | 'relay-own-ack'
-  /** An agent passes nothing on in the name of a leader whose term is over. */
+  /** An agent of follower replication forwards nothing for a leader whose term has ended. */
   | 'relay-term';
 
 /** Every rule, in the order of {@link RuleId}. */
@@ -52,7 +52,7 @@ export const RULE_IDS: readonly RuleId[] = [
   'relay-term',
 ];
 
-/** The rules as booleans: what the hot path reads. */
+/** The rules as booleans, for the hot path. */
 export interface Rules {
   readonly commitOwnTerm: boolean;
   readonly voteAfterPersist: boolean;
@@ -72,91 +72,94 @@ export interface Rules {
 /** How linearizable reads are confirmed: by a quorum of heartbeats, or by trusting the leader lease. */
 export type ReadOnlyOption = 'safe' | 'lease-based';
 
-/** What belongs to one peer alone. */
+/** The part of the configuration that is specific to one peer. */
 export interface PeerConfig {
-  /** This peer; positive. */
+  /** This peer's id, a positive number. */
   readonly id: PeerId;
-  /** Draws the election timeouts; belongs to this peer and is cloned with it. */
+  /** The random stream for election timeouts. It belongs to this peer and is cloned with it. */
   readonly rng: Rng;
-  /** The peer's durable state: read here, written by the owner. */
+  /** The peer's durable state. The core reads it, and the application writes it. */
   readonly storage: MemoryStorage;
-  /** Index the caller's state machine has applied when restarting. Default 0. */
+  /** The state machine's applied index at a restart. Default 0. */
   readonly applied?: number;
-  /** Where log lines go. Default nowhere, and then none is formatted. */
+  /** Receives log lines. Without a logger, no line is formatted. */
   readonly logger?: LogSink;
 }
 
-/** A peer whose settings are resolved: many peers may share them. */
+/** A peer's configuration with settings that are already resolved, so that many peers can share them. */
 export interface SettledConfig extends PeerConfig {
-  /** As {@link resolveConfig} makes them. */
+  /** The result of {@link resolveConfig}. */
   readonly settings: Settings;
 }
 
-/** How a raft peer is set up. */
+/** The configuration of a Raft peer. */
 export interface Config extends PeerConfig, Tunables {}
 
-/** What may be the same for many peers. Times are ticks, sizes are bytes, `Infinity` means "no limit". */
+/** Settings that many peers can share. Times are in ticks, sizes are in bytes, and `Infinity` means no limit. */
 export interface Tunables {
-  /** Followers campaign after this many silent ticks, plus chance. */
+  /** The base election timeout: a follower campaigns after this many ticks without a leader's message, plus a random number. */
   readonly electionTick: number;
-  /** A leader sends heartbeats this often. Less than `electionTick`. */
+  /** Ticks between a leader's heartbeats. Must be less than `electionTick`. */
   readonly heartbeatTick: number;
-  /** Randomized timeout is drawn from `[min, max)`; default `[electionTick, 2 × electionTick)` (raft-rs option). */
+  /** The lower bound of the randomized election timeout (raft-rs). Default `electionTick`. */
   readonly minElectionTick?: number;
-  /** Exclusive end of that range. */
+  /** The exclusive upper bound of the randomized election timeout. Default 2 × `electionTick`. */
   readonly maxElectionTick?: number;
-  /** Encoded bytes of entries per MsgApp; at least one entry always fits. Default no limit. */
+  /** The limit on encoded bytes of entries per MsgApp. One entry is always allowed. Default no limit. */
   readonly maxSizePerMsg?: number;
-  /** Encoded bytes of committed entries being applied at once. Default `maxSizePerMsg`. */
+  /** The limit on encoded bytes of committed entries that are being applied at once. Default `maxSizePerMsg`. */
   readonly maxCommittedSizePerReady?: number;
-  /** Appends in flight per follower. Default 256. */
+  /** The limit on appends in flight per follower. Default 256. */
   readonly maxInflightMsgs?: number;
-  /** Payload bytes in flight per follower (soft). Default no limit. */
+  /** The soft limit on payload bytes in flight per follower. Default no limit. */
   readonly maxInflightBytes?: number;
-  /** Payload bytes of proposals not yet applied on the leader. Default no limit. */
+  /** The limit on payload bytes of proposals that the leader has not applied yet. Default no limit. */
   readonly maxUncommittedSize?: number;
-  /** Ask before campaigning whether an election could be won (thesis §9.6). Default false. */
+  /** True if a peer first asks whether it could win an election before it campaigns (thesis §9.6). Default false. */
   readonly preVote?: boolean;
-  /** A leader without a quorum steps down; a peer that hears a leader refuses votes (thesis §6.2, §4.2.3). Default false. */
+  /**
+   * True if a leader without an active quorum steps down, and a peer with a live leader ignores vote requests (thesis §6.2, §4.2.3).
+   * Default false.
+   */
   readonly checkQuorum?: boolean;
-  /** Default `safe`; `lease-based` needs `checkQuorum`. */
+  /** How linearizable reads are confirmed. Default `safe`; `lease-based` requires `checkQuorum`. */
   readonly readOnly?: ReadOnlyOption;
-  /** Storage work leaves as messages to the append and apply threads. */
+  /** True if storage work is sent as messages to the append and apply threads. */
   readonly asyncStorageWrites?: boolean;
-  /** A follower refuses proposals instead of passing them to its leader. Default false. */
+  /** True if a follower drops proposals instead of forwarding them to its leader. Default false. */
   readonly disableProposalForwarding?: boolean;
-  /** Propose membership changes unchecked; the owner vouches for them. Default false. */
+  /** True if proposed membership changes are not validated, so the application must ensure that they are safe. Default false. */
   readonly disableConfChangeValidation?: boolean;
-  /** A leader that applied its own removal or demotion steps down at once. Default false. */
+  /** True if a leader steps down as soon as it applies its own removal or demotion. Default false. */
   readonly stepDownOnRemoval?: boolean;
-  /** No empty appends only to spread the commit index (raft-rs; TiKV turns it on). */
+  /** True if the leader sends no empty appends just to announce a new commit index (raft-rs; TiKV turns it on). */
   readonly skipBcastCommit?: boolean;
-  /** A commit must reach two zones as well as a quorum (raft-rs). Zones are set with `assignZone`. */
+  /** True if an entry must reach two zones as well as a quorum to commit (raft-rs). Zones are set with `assignZone`. */
   readonly groupCommit?: boolean;
-  /** A voter refuses candidates of lower priority than its own unless their log is longer (raft-rs). Default 0. */
+  /** The election priority: a voter rejects a candidate of lower priority unless the candidate's log is longer (raft-rs). Default 0. */
   readonly priority?: number;
-  /** Votes carry the sender's commit index, and receivers fast-forward to it (raft-rs). */
+  /** True if vote messages carry the sender's commit index, and receivers fast-forward to it (raft-rs). */
   readonly voteCarriesCommit?: boolean;
-  /** Reads before the first commit of a term are dropped, not postponed (raft-rs). */
+  /** True if reads that arrive before the term's first commit are dropped instead of postponed (raft-rs). */
   readonly dropEarlyReads?: boolean;
   /**
-   * A leader in a group of one voter answers reads at once: before the first commit of its term, and even where that
-   * voter is another peer (as in etcd-io/raft). Default false, which is raft-rs's order: the own term first.
+   * True if the leader of a group with one voter answers reads at once, as in etcd-io/raft: even before its term's first commit, and even
+   * if that voter is another peer. Default false: as in raft-rs, the leader first commits an entry of its own term.
    */
   readonly singletonReadsAtOnce?: boolean;
-  /** An append joins the one to the same peer that has not left yet, if it continues it (raft-rs). */
+  /** True if an append is merged into an unsent append to the same peer when their entries are contiguous (raft-rs). */
   readonly batchAppend?: boolean;
-  /** Answers to appends and heartbeats carry the follower's commit index, shown as `committed` of its progress (raft-rs). */
+  /** True if append and heartbeat responses carry the follower's commit index, which the leader keeps in `Progress.committed` (raft-rs). */
   readonly responsesCarryCommit?: boolean;
   /**
    * With asynchronous storage writes: how many committed entries beyond the last durable one may be applied (raft-rs
-   * `max_apply_unpersisted_log_limit`). Default 0. They may be gone from the log after a crash, so with a limit above 0
-   * the owner must bring the log up to what its state machine has applied before it restarts the peer.
+   * `max_apply_unpersisted_log_limit`). Default 0. A crash can lose these entries, so with a limit above 0 the application must bring the
+   * log up to its applied index before it restarts the peer.
    */
   readonly maxApplyUnpersisted?: number;
-  /** Entries that storage holds cold are fetched asynchronously (raft-rs `on_entries_fetched`). */
+  /** True if cold entries, which are only on disk, are fetched asynchronously (raft-rs `on_entries_fetched`). */
   readonly asyncLogFetch?: boolean;
-  /** Entries travel once to each other zone and are passed on there. Default null: the leader sends everybody everything. */
+  /** Follower replication: entries are sent once to each remote zone and forwarded there. Default null: the leader sends to every peer. */
   readonly relay?: RelaySettings | null;
   /** Rules of the protocol to switch off. Default none. */
   readonly rules?: { readonly off?: readonly RuleId[] };
@@ -164,9 +167,9 @@ export interface Tunables {
 
 /** {@link Tunables} with every default filled in; shared by clones. */
 export type Settings = Required<Omit<Tunables, 'rules' | 'priority' | 'skipBcastCommit'>> & {
-  /** Starting values of the settings that an owner can change later. The current values are fields of the peer. */
+  /** Starting values of the settings that the application can change later. The current values are fields of the peer. */
   readonly initial: { readonly priority: number; readonly skipBcastCommit: boolean };
-  /** Which rules hold. */
+  /** The protocol rules that are switched on. */
   readonly rules: Rules;
 };
 
@@ -194,7 +197,7 @@ const ALL_RULES = resolveRules([]);
 export function resolveConfig(config: Tunables): Settings {
   const maxSizePerMsg = config.maxSizePerMsg ?? Infinity;
   const settings: Settings = {
-    // What every heartbeat reads stands together.
+    // The settings that every heartbeat reads come first, so that they are adjacent in memory.
     asyncStorageWrites: config.asyncStorageWrites === true,
     responsesCarryCommit: config.responsesCarryCommit === true,
     relay: config.relay ?? null,

@@ -19,24 +19,23 @@ import {
   type Role,
 } from './types.ts';
 
-/** Entries from `low` on that a follower needs and storage holds cold (raft-rs async log fetch). */
+/** A request to read cold entries from disk for a follower (raft-rs async log fetch). */
 export interface LogFetch {
-  /** The follower that waits for them. */
+  /** The follower that waits for the entries. */
   readonly to: PeerId;
   /** Index of the first entry. */
   readonly low: number;
-  /** Exclusive. */
+  /** The index after the last entry. */
   readonly high: number;
-  /** Encoded bytes wanted at most; at least one entry in any case. */
+  /** The limit on encoded bytes. One entry is always read. */
   readonly maxBytes: number;
-  /** On an agent: the append that waits for them, in its leader's name. Absent where a leader wants them. */
+  /** On an agent, the append that will forward the entries on the leader's behalf. Absent if the leader itself fetches. */
   readonly relay?: Message;
 }
 
 /**
- * The state of one peer, and the few moves that everything else is made of. What a message or a tick does to it is in
- * step.ts, tick.ts and the files they name. All of it is plain data: no closures, no clock, no global chance.
- * Roles and how they change (paper, figure 4):
+ * The state of one peer, and its basic operations. Messages and ticks are handled in step.ts, tick.ts and the files they import. The state
+ * is plain data, with no closures, clock or global randomness. The roles and their transitions (paper, figure 4):
  *
  *                 times out             quorum would vote          quorum voted
  *     follower ───────────────► pre-candidate ─────────► candidate ────────────► leader
@@ -56,43 +55,43 @@ export class Raft {
   term = 0;
   vote: PeerId = NONE;
   lead: PeerId = NONE;
-  /** Hard and soft state as they were last handed out, to tell what has changed since. */
+  /** The `prev` fields hold the hard and soft state of the last Ready, to detect changes since then. */
   prevTerm = 0;
   prevVote: PeerId = NONE;
   prevCommit = 0;
   prevLead: PeerId = NONE;
   prevRole: Role = 'follower';
-  /** Confirmed reads; like the next two null while there is nothing, as on an idle peer most of the time. */
+  /** Confirmed reads for the next Ready. Like the two message lists, it is null when empty, which is usual on an idle peer. */
   readStates: ReadState[] | null = null;
-  /** Messages that may leave at once. */
+  /** Messages that may be sent at once. */
   msgs: Message[] | null = null;
-  /** Messages that promise something: they leave when everything before them is durable. */
+  /** Append and vote responses, which are sent only after all earlier writes are durable. */
   msgsAfterAppend: Message[] | null = null;
-  /** Ticks since the leader was heard (follower), or since the last quorum check (leader). */
+  /** On a follower, ticks since the leader's last message. On a leader, ticks since the last quorum check. */
   electionElapsed = 0;
   /** Ticks since the last heartbeat was sent. */
   heartbeatElapsed = 0;
   /** This term's election timeout in ticks. */
   randomizedElectionTimeout = 0;
-  /** To whom leadership is being transferred. */
+  /** The target of the leader transfer in progress, or `NONE`. */
   leadTransferee: PeerId = NONE;
-  /** The newest membership change is at or below this index; none may be proposed until it is applied. */
+  /** The newest membership change is at or below this index. No other may be proposed until this index is applied. */
   pendingConfIndex = 0;
   /** Payload bytes proposed in this term and not yet applied. */
   uncommittedSize = 0;
   priority = 0;
-  /** Whether a new commit index waits for the next append or heartbeat (raft-rs). */
+  /** True if a new commit index is sent only with the next append or heartbeat (raft-rs). */
   skipBcastCommit: boolean;
-  /** A follower that wants a snapshot at or above this index, 0 for none (raft-rs `request_snapshot`). */
+  /** The minimum index of the snapshot that this follower has requested, or 0 (raft-rs `request_snapshot`). */
   requestedSnapshot = 0;
 
-  /** Reads that wait for their confirmation; null until the first of the term. */
+  /** Reads that wait for a quorum to confirm the leader. Null until the term's first such read. */
   readOnly: ReadOnly | null = null;
   /** Reads that wait for the first commit of the term. */
   pendingReads: readonly Message[] = SHARED_EMPTY_LIST;
-  /** Fetches of cold entries to be done. */
+  /** Fetches of cold entries that the application has yet to start. */
   fetches: readonly LogFetch[] = SHARED_EMPTY_LIST;
-  /** Requests of the leader for snapshots to others, which wait until there is one (`relay-snapshots.ts`). */
+  /** The leader's requests to send other peers a snapshot. They wait here until a snapshot is available (`relay-snapshots.ts`). */
   snapshotsOwed: readonly Message[] = SHARED_EMPTY_LIST;
   rng: Rng;
 
@@ -107,14 +106,14 @@ export class Raft {
     this.skipBcastCommit = settings.initial.skipBcastCommit;
   }
 
-  /** Sends at the current term. Promises (append and vote responses) wait for the disk, also refusals. */
+  /** Sends a message with the current term. Append and vote responses, including rejections, wait for the disk. */
   send(m: Draft): void {
     const type = m.type;
     if (type !== 'MsgProp' && type !== 'MsgReadIndex') m.term = this.term;
     this.post(m);
   }
 
-  /** Sends with the term already set: votes and their answers. */
+  /** Sends a message whose term is already set. Append and vote responses wait for the disk. */
   post(m: Message): void {
     switch (m.type) {
       case 'MsgAppResp':
@@ -132,27 +131,27 @@ export class Raft {
     }
   }
 
-  /** Sends a message as it is, at once. */
+  /** Queues a message, unchanged, to be sent at once. */
   leave(m: Message): void {
     this.msgs = appendedTo(this.msgs ?? SHARED_EMPTY_LIST, m);
   }
 
-  /** Sends a message as it is, once everything before it is durable. */
+  /** Queues a message, unchanged, to be sent after all earlier writes are durable. */
   promise(m: Message): void {
     this.msgsAfterAppend = appendedTo(this.msgsAfterAppend ?? SHARED_EMPTY_LIST, m);
   }
 
-  /** The owner may serve the read `context` once it has applied `index`. */
+  /** Reports that the application may serve the read `context` once it has applied `index`. */
   confirmRead(index: number, context: string): void {
     this.readStates = appendedTo(this.readStates ?? SHARED_EMPTY_LIST, { index, context });
   }
 
-  /** An empty message to `to`. */
+  /** Returns an empty message from this peer to `to`. */
   draft(type: MessageType, to: PeerId): Draft {
     return draft(type, this.id, to);
   }
 
-  /** Forgets everything that belonged to the previous term or role. */
+  /** Clears all state of the previous term or role. */
   reset(term: number): void {
     if (this.term !== term) {
       this.term = term;
@@ -179,27 +178,27 @@ export class Raft {
     this.fetches = SHARED_EMPTY_LIST;
   }
 
-  /** Uniform in `[minElectionTick, maxElectionTick)`. */
+  /** Draws a new election timeout, uniformly from `[minElectionTick, maxElectionTick)`. */
   drawElectionTimeout(): void {
     const { minElectionTick, maxElectionTick } = this.settings;
     this.randomizedElectionTimeout = minElectionTick + this.rng.below(maxElectionTick - minElectionTick);
   }
 
-  /** Of `term`, following `lead` (0: nobody known). Always logged, even where nothing changes. */
+  /** Becomes a follower of `lead` (0 if unknown) in `term`. Writes a log line even if nothing changes. */
   becomeFollower(term: number, lead: PeerId): void {
-    // A new leader is asked for the snapshot as well.
+    // A snapshot request survives the reset, so that a new leader receives it too.
     const { requestedSnapshot } = this;
     this.reset(term);
     this.requestedSnapshot = requestedSnapshot;
     this.trk.survivors = null;
     this.lead = lead;
     this.role = 'follower';
-    // What a leader may do within its term ends here, before the next committed entries are handed out.
+    // A limit that this peer set as leader must be reset before the next Ready takes committed entries.
     this.log.maxUnpersisted = this.settings.maxApplyUnpersisted;
     this.sink?.('info', `${hex(this.id)} became follower at term ${this.term}`);
   }
 
-  /** Enters the next term and votes for itself. Asserts that it does not lead (paper §5.2). */
+  /** Enters the next term and votes for this peer. Asserts that the peer is not the leader (paper §5.2). */
   becomeCandidate(): void {
     assert(this.role !== 'leader', 'a leader does not campaign');
     this.reset(this.term + 1);
@@ -208,7 +207,7 @@ export class Raft {
     this.sink?.('info', `${hex(this.id)} became candidate at term ${this.term}`);
   }
 
-  /** Asks whether an election could be won. Term, vote and timers stay: nobody is disturbed (thesis §9.6). */
+  /** Starts a pre-vote. Term, vote and timers are unchanged, so the group is not disrupted (thesis §9.6). */
   becomePreCandidate(): void {
     assert(this.role !== 'leader', 'a leader does not campaign');
     this.trk.votes = null;
@@ -217,28 +216,28 @@ export class Raft {
     this.sink?.('info', `${hex(this.id)} became pre-candidate at term ${this.term}`);
   }
 
-  /** What must be durable, as of now. */
+  /** Returns the current term, vote and commit index, which must be persisted. */
   hardState(): HardState {
     return { term: this.term, vote: this.vote, commit: this.log.committed };
   }
 
-  /** What is known of a member, or undefined for a stranger. */
+  /** Returns a member's replication progress, or undefined if `id` is not a member. */
   progressOf(id: PeerId): Progress | undefined {
     return this.trk.get(id);
   }
 
-  /** Whether this peer may become leader: a voter that is not waiting for a snapshot to be written. */
+  /** True if this peer may become leader: it is a voter, and has no snapshot that waits to be written. */
   promotable(): boolean {
     const pr = this.trk.get(this.id);
     return pr !== undefined && !pr.isLearner && !this.log.hasPendingSnapshot();
   }
 
-  /** Whether the leader has committed something in its term, so that its commit index is known to be current. */
+  /** True if an entry of the current term is committed. Only then is a leader's commit index known to be up to date. */
   committedInTerm(): boolean {
     return this.log.termOrZero(this.log.committed) === this.term;
   }
 
-  /** Becomes a copy that shares only frozen records. */
+  /** Copies the state of `from` into this peer. The two share only immutable records. */
   copyFrom(from: this): this {
     this.rng = from.rng.clone();
     this.trk = from.trk.clone();
@@ -272,7 +271,7 @@ export class Raft {
   }
 }
 
-/** Ids in log lines are hexadecimal, as in the reference. */
+/** Formats a peer id for log lines: in hexadecimal, as etcd-io/raft does. */
 export function hex(id: PeerId): string {
   return id.toString(16);
 }

@@ -1,4 +1,4 @@
-/** Everything that this folder offers says what it is: its units, its errors, its source. */
+/** Tests that every export of this folder has a doc comment. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -13,8 +13,8 @@ const offered = new Set(
 );
 
 /**
- * What lacks a docstring: exported declarations, methods and getters of exported classes, and the fields of interfaces
- * that other folders see. Relies on the formatter for indentation.
+ * Returns the names that lack a doc comment, among exported declarations, methods and getters of exported classes, and the fields of
+ * interfaces that other folders see. Relies on the formatter for indentation.
  */
 function undocumented(source: string): string[] {
   const lines = source.split('\n').filter((line) => !/^\s*\/\/ prettier-ignore/.test(line));

@@ -1,4 +1,4 @@
-/** Rules that only odd histories reach, each in the shortest one. */
+/** Tests rules that only unusual histories reach, each with the shortest such history. */
 import { describe, expect, it } from 'vitest';
 import { makeEntry } from './entry.ts';
 import { makeMessage, proposal } from './message.ts';
@@ -203,7 +203,7 @@ describe('proposals', () => {
     const plain = makeEntry(0, 0, 'normal', { bytes: 1 }, null);
     leader.step(proposal(1, [plain, change, plain]));
     expect([leader.lastIndex, leader.status().pendingConfIndex]).toEqual([5, 4]);
-    // The next one comes too early.
+    // A second membership change is proposed before the first is applied.
     leader.step(proposal(1, [change]));
     expect([leader.entryAt(6)?.type, leader.status().pendingConfIndex]).toEqual(['normal', 4]);
   });

@@ -6,15 +6,15 @@ import { CAMPAIGN_TRANSFER } from './message.ts';
 import { appendProposals, broadcastAppend } from './replication.ts';
 import { NONE, type Message, type PeerId } from './types.ts';
 
-/** Why and how a peer campaigns. A transfer skips the pre-vote: the old leader asked for it. */
+/** The kind of a campaign. A leader transfer skips the pre-vote, because the old leader asked for the election. */
 export type CampaignKind = 'pre-election' | 'election' | 'transfer';
 
-/** The kind of campaign a timeout starts. */
+/** Returns the kind of campaign that an election timeout starts. */
 export function campaignKind(r: Raft): CampaignKind {
   return r.settings.preVote ? 'pre-election' : 'election';
 }
 
-/** Starts a campaign if this peer may: a voter, not leader, with every committed membership change applied. */
+/** Starts a campaign if this peer is a voter, is not the leader, and has applied every committed membership change. */
 export function hup(r: Raft, kind: CampaignKind): void {
   if (r.role === 'leader') {
     r.sink?.('debug', `${hex(r.id)} ignoring MsgHup because already leader`);
@@ -37,8 +37,8 @@ export function hup(r: Raft, kind: CampaignKind): void {
 }
 
 /**
- * Whether a membership change is committed after `applied`: campaigning with the old configuration while the others
- * already act on the new one could elect two leaders.
+ * True if a committed membership change follows `applied`. Campaigning with the old configuration while other peers already use the new one
+ * could elect two leaders.
  */
 export function hasUnappliedConfChange(r: Raft, applied: number): boolean {
   const { log } = r;
@@ -48,7 +48,7 @@ export function hasUnappliedConfChange(r: Raft, applied: number): boolean {
   return false;
 }
 
-/** Asks for votes without looking whether this peer may. */
+/** Requests votes, without checking whether this peer may campaign. */
 export function campaign(r: Raft, kind: CampaignKind): void {
   let term: number;
   if (kind === 'pre-election') {
@@ -63,7 +63,7 @@ export function campaign(r: Raft, kind: CampaignKind): void {
   const logTerm = r.log.lastTerm();
   for (const id of r.trk.survivors ?? votersOf(r.trk.config)) {
     if (id === r.id) {
-      // The own vote counts once it is durable, like anybody's.
+      // The candidate's vote for itself counts only once it is durable, like any other vote.
       const own = r.draft(kind === 'pre-election' ? 'MsgPreVoteResp' : 'MsgVoteResp', id);
       own.term = term;
       r.post(own);
@@ -87,7 +87,7 @@ export function campaign(r: Raft, kind: CampaignKind): void {
   }
 }
 
-/** From a won election: one empty entry of the new term makes everything before it committable (paper §5.4.2, §8). */
+/** Becomes leader after a won election, and appends an empty entry. Committing it commits all earlier entries (paper §5.4.2, §8). */
 export function becomeLeader(r: Raft): void {
   assert(r.role !== 'follower' && r.role !== 'leader', `${r.role} becomes leader`);
   r.reset(r.term);
@@ -105,7 +105,7 @@ export function becomeLeader(r: Raft): void {
   r.sink?.('info', `${hex(r.id)} became leader at term ${r.term}`);
 }
 
-/** A request for a vote or a pre-vote, of our term or (pre-vote) a later one. */
+/** Handles a vote request of the current term, or a pre-vote request of the current or a later term. */
 export function onVoteRequest(r: Raft, m: Message): void {
   const preVote = m.type === 'MsgPreVote';
   const log = r.log;
@@ -119,7 +119,7 @@ export function onVoteRequest(r: Raft, m: Message): void {
       `[logterm: ${m.logTerm}, index: ${m.index}] at term ${r.term}`,
   );
   if (granted) {
-    // The answer to a pre-vote is about the term asked for, which we have not entered.
+    // A granted pre-vote carries the requested term, which this peer has not entered.
     response.term = m.term;
     r.post(response);
     if (!preVote) {
@@ -138,16 +138,16 @@ export function onVoteRequest(r: Raft, m: Message): void {
   learnCommit(r, m);
 }
 
-/** Our leader is alive as far as we know, so a candidate of a later term is ignored, unless that leader sent it. */
+/** True if this peer ignores a candidate of a later term because its leader's lease is valid. A leader transfer overrides the lease. */
 export function ignoresCandidate(r: Raft, m: Message): boolean {
   const leased = r.settings.checkQuorum && r.lead !== NONE && r.electionElapsed < r.settings.electionTick;
   return leased && m.context !== CAMPAIGN_TRANSFER;
 }
 
-/** The candidate's term is old, the voter hears a leader, it has voted for another, or its log is newer. */
+/** Why a vote is refused: the candidate's term is stale, or the voter has a live leader, voted for another peer, or has a newer log. */
 export type VoteRefusal = 'term' | 'hears-leader' | 'voted' | 'log';
 
-/** Why a request for a vote or a pre-vote would be refused or ignored if it were stepped now; null if it would be granted. */
+/** Returns why a vote or pre-vote request would be rejected or ignored if it were stepped now, or null if it would be granted. */
 export function whyNoVote(r: Raft, m: Message): VoteRefusal | null {
   if (m.term < r.term) return 'term';
   if (m.term > r.term) {
@@ -163,12 +163,12 @@ function acceptsLog(r: Raft, m: Message): boolean {
   const log = r.log;
   if (!r.settings.rules.voteLogCheck) return true;
   if (!log.isUpToDate(m.index, m.logTerm)) return false;
-  // raft-rs priority: a lower one needs a strictly longer log.
+  // As in raft-rs, a candidate of lower priority needs a strictly longer log.
   if (m.priority >= r.priority) return true;
   return m.index > log.lastIndex;
 }
 
-/** An answer to our campaign: count it and see whether it decides (paper §5.2). */
+/** Counts a vote response, and acts if it decides the election (paper §5.2). */
 export function onVoteResponse(r: Raft, m: Message): void {
   recordVote(r, m.from, m, !m.reject);
   const tally = r.trk.tally();
@@ -184,7 +184,7 @@ export function onVoteResponse(r: Raft, m: Message): void {
       broadcastAppend(r);
     }
   } else if (tally.result === 'lost') {
-    // A pre-vote refusal carries the refuser's term only if it is higher, and then we are already a follower.
+    // This peer keeps its term. If the rejection had a higher one, `step` would already have made the peer a follower.
     r.becomeFollower(r.term, NONE);
   }
   learnCommit(r, m);

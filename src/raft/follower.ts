@@ -7,7 +7,7 @@ import { onRequest, relay } from './relay-agent.ts';
 import { sendSnapshotRequest } from './snapshot-request.ts';
 import { NONE, type Message, type ProposeResult, type Snapshot, type StepResult } from './types.ts';
 
-/** What a follower does with a message of its own term. */
+/** Handles a message of the current term on a follower. */
 export function stepFollower(r: Raft, m: Message): StepResult {
   switch (m.type) {
     case 'MsgApp':
@@ -76,7 +76,7 @@ function forwardProposal(r: Raft, m: Message): ProposeResult {
   return 'ok';
 }
 
-/** The follower no longer trusts its leader: it may vote for another in the same term. */
+/** Makes the follower forget its leader, so that it can grant votes without waiting for the leader's lease to expire. */
 function forgetLeader(r: Raft): void {
   if (r.settings.readOnly === 'lease-based') {
     r.sink?.('error', 'ignoring MsgForgetLeader due to ReadOnlyLeaseBased');
@@ -87,7 +87,7 @@ function forgetLeader(r: Raft): void {
   r.lead = NONE;
 }
 
-/** Takes the leader's entries, or says where the logs might agree (paper §5.3). False where the log did not take them. */
+/** Appends the leader's entries, or rejects them with a hint of where the logs may match (paper §5.3). Returns true if it appended. */
 export function onAppend(r: Raft, m: Message): boolean {
   if (r.requestedSnapshot !== 0) {
     sendSnapshotRequest(r);
@@ -97,7 +97,7 @@ export function onAppend(r: Raft, m: Message): boolean {
   const response = r.draft('MsgAppResp', m.from);
   response.term = r.term;
   if (m.index < log.committed) {
-    // Old news: what is committed matches the leader's log by definition.
+    // The append is stale. Committed entries always match the leader's log, so acknowledge the commit index.
     response.index = log.committed;
     answerAppend(r, response);
     return false;
@@ -112,7 +112,7 @@ export function onAppend(r: Raft, m: Message): boolean {
     `${hex(r.id)} [logterm: ${log.termOrZero(m.index)}, index: ${m.index}] rejected MsgApp ` +
       `[logterm: ${m.logTerm}, index: ${m.index}] from ${hex(m.from)}`,
   );
-  // Entries above the leader's term at this point cannot agree with its log: hint below all of them.
+  // Entries with a term above `m.logTerm` cannot match the leader's log, so the hint skips all of them.
   let hint = Math.min(m.index, log.lastIndex);
   let hintTerm: number;
   if (r.settings.rules.followerBacktracking) {
@@ -130,7 +130,7 @@ export function onAppend(r: Raft, m: Message): boolean {
   return false;
 }
 
-/** An agent takes the leader's entries and passes them on, or only what it has already. */
+/** Handles a `MsgBroadcast` on an agent: appends and forwards its entries. One without entries asks for what the agent already has. */
 export function onBroadcast(r: Raft, m: Message): void {
   if (m.entries.length === 0) onRequest(r, m);
   else relay(r, m, onAppend(r, m));
@@ -141,7 +141,7 @@ function answerAppend(r: Raft, response: Draft): void {
   r.post(response);
 }
 
-/** The leader is there, and this much of what we hold is committed. */
+/** Advances the commit index to the heartbeat's, and responds. */
 export function onHeartbeat(r: Raft, m: Message): void {
   r.log.commitTo(m.commit);
   if (r.requestedSnapshot !== 0) {
@@ -155,7 +155,7 @@ export function onHeartbeat(r: Raft, m: Message): void {
   r.leave(response);
 }
 
-/** The leader's log no longer reaches back to where ours ends (paper §7). */
+/** Handles a snapshot, which the leader sends when it has compacted the entries that this follower needs (paper §7). */
 export function onSnapshot(r: Raft, m: Message): void {
   const snapshot = m.snapshot as Snapshot;
   const restored = restoreSnapshot(r, snapshot);

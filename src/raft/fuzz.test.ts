@@ -6,7 +6,7 @@ describe('random clusters', () => {
   it('keep every promise of Raft, and come together when the faults end', () => {
     const report = fuzz({ from: 0, to: 400 });
     expect(report.broken).toEqual([]);
-    // The histories are worth something: much happened in them.
+    // The histories must be active enough to test something.
     expect(report.committed).toBeGreaterThan(5000);
     expect(report.terms).toBeGreaterThan(2000);
     expect(report.confChanges).toBeGreaterThan(1000);
@@ -28,7 +28,7 @@ describe('random clusters', () => {
   });
 });
 
-// Each rule switched off is caught, and by what it is for. The seeds are where such histories are.
+// For each rule, the property that is violated when the rule is off, and the seeds in which the fuzzer finds that.
 const BROKEN: readonly [RuleId, Property, number, number][] = [
   ['commit-own-term', 'leader-completeness', 0, 60],
   ['vote-after-persist', 'one-vote-per-term', 0, 60],

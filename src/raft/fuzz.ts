@@ -1,6 +1,6 @@
 /**
- * Random clusters under loss, duplication, reordering, partitions, crashes that lose unflushed writes, and membership
- * changes: checked at every step for what Raft promises (paper figure 3), then healed and required to make progress.
+ * Fuzzes the Raft core with message loss, duplication, reordering, partitions, crashes that lose unflushed writes, and membership changes.
+ * Every step is checked against Raft's safety properties (paper figure 3). Then the cluster is healed and must make progress.
  */
 import { DEFAULT_HISTORY, runHistory, type HistoryOptions, type HistoryReport } from './fuzz/history.ts';
 
@@ -9,18 +9,18 @@ export { DEFAULT_HISTORY, runHistory } from './fuzz/history.ts';
 export { RULE_IDS, type RuleId } from './config.ts';
 export type { Property } from './fuzz/oracle.ts';
 
-/** Which histories to run. */
+/** The range of seeds to fuzz, and the options of each history. */
 export interface FuzzOptions extends Partial<HistoryOptions> {
   readonly from: number;
-  /** Exclusive. */
+  /** The end of the range of seeds, exclusive. */
   readonly to: number;
-  /** Stop at the first broken history. */
+  /** True to stop at the first history that violates a property. */
   readonly stopAtFirst?: boolean;
-  /** Told after every history; for showing progress. */
+  /** Called after each history, to show progress. */
   readonly onHistory?: (report: HistoryReport) => void;
 }
 
-/** What a sweep found. */
+/** The failed histories of a fuzzing run, and totals over all histories. */
 export interface FuzzReport {
   readonly histories: number;
   readonly broken: readonly HistoryReport[];

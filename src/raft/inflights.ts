@@ -1,16 +1,16 @@
 import { assert } from '../base/assert.ts';
 import type { Settings } from './config.ts';
 
-/** At most so many appends; no further one once so many payload bytes are in flight (`Infinity`: no limit). */
+/** The limits on appends in flight: their number, and their payload bytes (`Infinity` for no limit). */
 export type InflightLimits = Pick<Settings, 'maxInflightMsgs' | 'maxInflightBytes'>;
 
-/** The first ring; a full one doubles. */
+/** The ring's initial contents, with room for one append. A full ring doubles. */
 const ONE_SLOT = [0, 0];
 const NO_SLOTS: number[] = [];
 
 /**
- * Appends on their way to one follower: a sliding window limited in number and, softly, in bytes. Each is known by
- * the last index it carries.
+ * The appends in flight to one follower: a sliding window with a limit on their number and a soft limit on their bytes. Each append is
+ * identified by the index of its last entry.
  */
 export class Inflights {
   private used = 0;
@@ -18,7 +18,7 @@ export class Inflights {
   /** Last index of the newest append. Usually it is the only one in flight, and the ring stays untouched. */
   private newest = 0;
   private newestBytes = 0;
-  /** Two numbers for each earlier append: last index and bytes. */
+  /** A ring buffer of the earlier appends in flight, with two numbers for each: its last index and its bytes. */
   private ring: number[] = NO_SLOTS;
   private start = 0;
 
@@ -34,7 +34,7 @@ export class Inflights {
     return this.usedBytes;
   }
 
-  /** No further append may be sent: the number is reached, or the bytes are. */
+  /** True if no further append may be sent, because the limit on appends or on bytes is reached. */
   full(): boolean {
     return this.used === this.limits.maxInflightMsgs || this.usedBytes >= this.limits.maxInflightBytes;
   }
@@ -55,14 +55,14 @@ export class Inflights {
     while (this.used > 1 && (this.ring[this.start] as number) <= index) this.pop();
   }
 
-  /** Forgets everything in flight. */
+  /** Clears the window of appends in flight. */
   reset(): void {
     this.start = 0;
     this.used = 0;
     this.usedBytes = 0;
   }
 
-  /** Takes over a copy of another window. */
+  /** Copies another window's contents into this one. */
   copyFrom(from: Inflights): this {
     this.used = from.used;
     this.usedBytes = from.usedBytes;

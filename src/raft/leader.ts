@@ -14,7 +14,7 @@ import {
 import { leaderTransfer, maybeFinishTransfer } from './transfer.ts';
 import { NONE, type Message, type PeerId, type StepResult } from './types.ts';
 
-/** What a leader does with a message of its own term. */
+/** Handles a message of the current term on a leader. */
 export function stepLeader(r: Raft, m: Message): StepResult {
   switch (m.type) {
     case 'MsgBeat':
@@ -63,7 +63,7 @@ export function stepLeader(r: Raft, m: Message): StepResult {
   }
 }
 
-/** Steps down when no quorum was heard from since the last check: elsewhere a new leader may be at work. */
+/** Steps down if no quorum was active since the last check, because the other peers may have elected a new leader. */
 export function checkQuorum(r: Raft): void {
   if (!r.trk.quorumActive()) {
     r.sink?.('warn', `${hex(r.id)} stepped down to follower since quorum is not active`);

@@ -5,27 +5,25 @@ import { COMPACTED, limitSize, UNAVAILABLE, type MemoryStorage } from './storage
 import type { Entry, LogSink, Snapshot } from './types.ts';
 import { Unstable } from './unstable.ts';
 
-/**
- * One peer's log: what storage has confirmed plus the unstable end, and the three cursors of applying.
- * Invariant: `applied <= applying <= committed`.
- */
+/** One peer's log: the entries in storage, the unstable tail, and three indexes with the invariant `applied <= applying <= committed`. */
 export class RaftLog {
   readonly storage: MemoryStorage;
-  /** What storage has not confirmed yet. */
+  /** The entries and the snapshot that storage has not yet confirmed as durable. */
   readonly unstable: Unstable;
   private readonly sink: LogSink | null;
   /** Highest index known to be on a quorum. */
   committed: number;
-  /** Highest index handed out to be applied. */
+  /** The highest index that was passed to the application to apply. */
   applying: number;
   /** Highest index confirmed as applied. */
   applied: number;
-  /** Encoded bytes that may be applied at once, and how many are. */
+  /** The limit on encoded bytes that are being applied at once. */
   private readonly maxApplyingSize: number;
-  /** Committed entries that may be handed out although storage has not confirmed them (raft-rs). */
+  /** The number of committed entries that may be applied before they are durable locally (raft-rs). */
   maxUnpersisted: number;
+  /** The encoded bytes that are being applied now. */
   private applyingSize = 0;
-  /** The budget is used up, or was, when the last slice was cut: wait for an acknowledgement. */
+  /** True if the size limit is reached or cut the last batch short. No more entries are returned until some are confirmed as applied. */
   private applyingPaused = false;
 
   constructor(storage: MemoryStorage, maxApplyingSize: number, maxUnpersisted: number, sink: LogSink | null) {
@@ -51,12 +49,12 @@ export class RaftLog {
     return first > 0 ? first : this.storage.firstIndex();
   }
 
-  /** Term of the last entry. */
+  /** Returns the term of the last entry. */
   lastTerm(): number {
     return this.termAt(this.lastIndex);
   }
 
-  /** Term at `index`; {@link COMPACTED} or {@link UNAVAILABLE} (both negative) outside of what the log can answer. */
+  /** Returns the term at `index`, or {@link COMPACTED} or {@link UNAVAILABLE} (both negative) if it is outside the log. */
   termAt(index: number): number {
     const term = this.unstable.maybeTerm(index);
     if (term >= 0) return term;
@@ -65,31 +63,31 @@ export class RaftLog {
     return this.storage.termAt(index);
   }
 
-  /** The entry at `index`, or null where compacted or never written. */
+  /** Returns the entry at `index`, or null if it was compacted or never written. */
   entryAt(index: number): Entry | null {
     const { offset, entries } = this.unstable;
     if (index >= offset) return entries[index - offset] ?? null;
     return this.unstable.snapshot === null ? this.storage.entryAt(index) : null;
   }
 
-  /** {@link termAt}, with 0 where the log cannot answer. */
+  /** Returns the term at `index`, or 0 if it is outside the log. */
   termOrZero(index: number): number {
     const term = this.termAt(index);
     return term < 0 ? 0 : term;
   }
 
-  /** Whether the entry at `index` is known and has `term`. */
+  /** True if the entry at `index` is known and has `term`. */
   matchTerm(index: number, term: number): boolean {
     return this.termAt(index) === term;
   }
 
-  /** Whether a log that ends with (`index`, `term`) has everything this one could have committed (paper §5.4.1). */
+  /** True if a log that ends with (`index`, `term`) is at least as up to date as this one (paper §5.4.1). */
   isUpToDate(index: number, term: number): boolean {
     const last = this.lastTerm();
     return term > last || (term === last && index >= this.lastIndex);
   }
 
-  /** Index of the first of `entries` that this log does not have with that term, or 0 if it has them all. */
+  /** Returns the index of the first of `entries` that is missing from this log or has another term there, or 0 if all match. */
   findConflict(entries: readonly Entry[]): number {
     for (let i = 0; i < entries.length; i++) {
       const { index, term } = entries[i] as Entry;
@@ -107,8 +105,8 @@ export class RaftLog {
   }
 
   /**
-   * Walks down from `index` to the first entry whose term is not above `term`: no entry in between can match a log
-   * that has `term` at `index`. Term 0 in the answer means the walk left the log.
+   * Returns the last entry at or below `index` whose term is at most `term`. No entry in between can match a log that has `term` at
+   * `index`. A returned term of 0 means that the search left the log.
    */
   findConflictByTerm(index: number, term: number): { readonly index: number; readonly term: number } {
     for (let at = index; at > 0; at--) {
@@ -119,7 +117,7 @@ export class RaftLog {
     return { index: 0, term: 0 };
   }
 
-  /** Appends after checking that nothing committed is overwritten. */
+  /** Appends entries, and panics if they would overwrite a committed entry. */
   append(entries: readonly Entry[]): void {
     if (entries.length === 0) return;
     const after = (entries[0] as Entry).index - 1;
@@ -129,8 +127,8 @@ export class RaftLog {
   }
 
   /**
-   * A follower takes a leader's append: false when the entry before it is not here. Otherwise everything that is
-   * new replaces what conflicts, and the commit index follows the leader's.
+   * Handles a leader's append on a follower. Returns false if the log lacks the preceding entry. Otherwise it appends the new entries,
+   * overwriting any that conflict, and advances the commit index towards the leader's.
    */
   maybeAppend(prevIndex: number, prevTerm: number, entries: readonly Entry[], leaderCommit: number): boolean {
     if (!this.matchTerm(prevIndex, prevTerm)) return false;
@@ -148,7 +146,7 @@ export class RaftLog {
     return true;
   }
 
-  /** The commit index never goes back. */
+  /** Advances the commit index to `index`. The commit index never decreases. */
   commitTo(index: number): void {
     if (index <= this.committed) return;
     if (index > this.lastIndex) {
@@ -157,7 +155,7 @@ export class RaftLog {
     this.committed = index;
   }
 
-  /** Entries from `low` on, at most `maxSize` encoded bytes (at least one); null where `low` is compacted. */
+  /** Returns the entries from `low` on, up to `maxSize` encoded bytes but at least one. Returns null if `low` is compacted. */
   entriesFrom(low: number, maxSize: number): readonly Entry[] | null {
     const last = this.lastIndex;
     if (low > last) return SHARED_EMPTY_LIST;
@@ -165,7 +163,7 @@ export class RaftLog {
     return this.slice(low, last + 1, maxSize);
   }
 
-  /** Entries `[low, high)`, which must be inside the log, at most `maxSize` encoded bytes (at least one). */
+  /** Returns the entries `[low, high)`, up to `maxSize` encoded bytes but at least one. The range must be inside the log. */
   slice(low: number, high: number, maxSize: number): readonly Entry[] {
     if (low >= high) return SHARED_EMPTY_LIST;
     if (low < this.firstIndex) broken(`entries from ${low} are compacted`);
@@ -180,7 +178,7 @@ export class RaftLog {
     return limitSize(stable.concat(entries.slice(0, high - offset)), maxSize);
   }
 
-  /** Whether a snapshot waits to be written or is being written. */
+  /** True if a snapshot waits to be written or is being written. */
   hasPendingSnapshot(): boolean {
     return this.unstable.snapshot !== null;
   }
@@ -190,15 +188,15 @@ export class RaftLog {
     return Math.min(this.committed, this.unstable.offset - 1 + this.maxUnpersisted);
   }
 
-  /** Whether committed entries could be handed out now. */
+  /** True if there are committed entries that may be applied now. */
   hasNextCommitted(allowUnstable: boolean): boolean {
     if (this.applyingPaused || this.unstable.snapshot !== null) return false;
     return this.applying < this.maxAppliable(allowUnstable);
   }
 
   /**
-   * Committed entries to apply next, within the budget. Without `allowUnstable`, only ones storage has confirmed, and as
-   * many more as `maxApplyUnpersisted` allows.
+   * Returns the committed entries to apply next, within the size limit. Without `allowUnstable`, it returns only durable entries and up to
+   * `maxApplyUnpersisted` more.
    */
   nextCommitted(allowUnstable: boolean): readonly Entry[] {
     if (!this.hasNextCommitted(allowUnstable)) return SHARED_EMPTY_LIST;
@@ -207,7 +205,7 @@ export class RaftLog {
     return this.slice(this.applying + 1, this.maxAppliable(allowUnstable) + 1, budget);
   }
 
-  /** Entries up to `index`, `size` encoded bytes, were handed out to be applied. */
+  /** Records that the entries up to `index`, of `size` encoded bytes, were passed to the application. */
   acceptApplying(index: number, size: number, allowUnstable: boolean): void {
     if (index > this.committed) broken(`applying ${index} beyond committed ${this.committed}`);
     this.applying = index;
@@ -216,7 +214,7 @@ export class RaftLog {
       this.applyingSize >= this.maxApplyingSize || index < this.maxAppliable(allowUnstable);
   }
 
-  /** Entries up to `index`, `size` encoded bytes, are applied. */
+  /** Records that the entries up to `index`, of `size` encoded bytes, were applied. */
   appliedTo(index: number, size: number): void {
     if (index > this.committed || index < this.applied) {
       broken(`applied ${index} outside of [${this.applied}, ${this.committed}]`);
@@ -227,7 +225,7 @@ export class RaftLog {
     this.applyingPaused = this.applyingSize >= this.maxApplyingSize;
   }
 
-  /** A leader's snapshot becomes the log's new beginning. */
+  /** Replaces the log with a leader's snapshot. */
   restore(snapshot: Snapshot): void {
     this.sink?.(
       'info',
@@ -237,7 +235,7 @@ export class RaftLog {
     this.unstable.restore(snapshot);
   }
 
-  /** Becomes a copy, over its own storage. */
+  /** Copies the state of `from` into this log, which keeps its own storage. */
   copyFrom(from: this): this {
     this.committed = from.committed;
     this.applying = from.applying;

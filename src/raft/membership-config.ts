@@ -1,9 +1,9 @@
 import type { ConfState, PeerId } from './types.ts';
 
 /**
- * Who votes and who learns. Lists are ascending and never mutated. `outgoing` is empty unless the group is in a
- * joint configuration. Invariants (checked in confchange.ts): a learner is in neither half; a `learnersNext` peer
- * is still a voter of the outgoing half (`Config` in etcd-io/raft: tracker/tracker.go).
+ * A group's voters and learners. Lists are ascending and never mutated. `outgoing` is empty unless the group is in a joint configuration.
+ * Invariants (checked in confchange.ts): a learner is in neither half; a `learnersNext` peer is still a voter of the outgoing half
+ * (`Config` in etcd-io/raft: tracker/tracker.go).
  */
 export interface MemberConfig {
   /** Voters; in a joint configuration the new half. */
@@ -12,9 +12,9 @@ export interface MemberConfig {
   readonly outgoing: readonly PeerId[];
   /** Members that do not vote. */
   readonly learners: readonly PeerId[];
-  /** Voters of the old half that become learners when it is left. */
+  /** Outgoing voters that become learners when the group leaves the joint configuration. */
   readonly learnersNext: readonly PeerId[];
-  /** The leader leaves the joint configuration by itself. */
+  /** True if the leader leaves the joint configuration automatically. */
   readonly autoLeave: boolean;
 }
 
@@ -29,39 +29,39 @@ export const EMPTY_CONFIG: MemberConfig = Object.freeze({
   autoLeave: false,
 });
 
-/** Whether two configurations are in force at once. */
+/** True if the configuration is joint. */
 export function isJoint(config: MemberConfig): boolean {
   return config.outgoing.length > 0;
 }
 
-/** Whether `id` votes in either half. */
+/** True if `id` votes in either half. */
 export function isVoter(config: MemberConfig, id: PeerId): boolean {
   return config.incoming.includes(id) || config.outgoing.includes(id);
 }
 
-/** Voters of both halves, ascending. */
+/** Returns the voters of both halves, in ascending order. */
 export function votersOf(config: MemberConfig): readonly PeerId[] {
   if (config.outgoing.length === 0) return config.incoming;
   return sortedIds(new Set([...config.incoming, ...config.outgoing]));
 }
 
-/** `ids` ascending and without duplicates, as a list that must not be changed. */
+/** Returns `ids` in ascending order, without duplicates. The caller must not mutate the result. */
 export function sortedIds(ids: Iterable<PeerId>): readonly PeerId[] {
   const list = [...new Set(ids)].sort((a, b) => a - b);
   return list.length === 0 ? NOBODY : list;
 }
 
-/** The list with `id` added. */
+/** Returns the list with `id` added. */
 export function withId(ids: readonly PeerId[], id: PeerId): readonly PeerId[] {
   return ids.includes(id) ? ids : sortedIds([...ids, id]);
 }
 
-/** The list with `id` removed. */
+/** Returns the list with `id` removed. */
 export function withoutId(ids: readonly PeerId[], id: PeerId): readonly PeerId[] {
   return ids.includes(id) ? sortedIds(ids.filter((other) => other !== id)) : ids;
 }
 
-/** Membership as a snapshot records it. */
+/** Converts a configuration to the `ConfState` that a snapshot records. */
 export function toConfState(config: MemberConfig): ConfState {
   return {
     voters: config.incoming,
@@ -76,7 +76,7 @@ function describeIds(ids: readonly PeerId[]): string {
   return `(${ids.map((id) => id.toString(16)).join(' ')})`;
 }
 
-/** One line of text: `voters=(1 2)&&(1) learners=(3)`. */
+/** Formats a configuration, for example `voters=(1 2)&&(1) learners=(3)`. */
 export function describeConfig(config: MemberConfig): string {
   let text = `voters=${describeIds(config.incoming)}`;
   if (config.outgoing.length > 0) text += `&&${describeIds(config.outgoing)}`;

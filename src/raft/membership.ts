@@ -10,8 +10,8 @@ import { broadcastAppend, maybeCommit, maybeSendAppend } from './replication.ts'
 import { NONE, type AnyConfChange, type ConfState, type PeerId, type Snapshot } from './types.ts';
 
 /**
- * A committed membership change takes effect: when applied, not when appended. A change that is not
- * possible here was let through at proposal time by mistake, which is a bug.
+ * Installs a committed membership change. Changes take effect when applied, not when appended. An invalid change should have been rejected
+ * when it was proposed, so it fails an assertion here.
  */
 export function applyConfChange(r: Raft, change: AnyConfChange): ConfState {
   const changed = changeConfig(r.trk.config, change);
@@ -19,7 +19,7 @@ export function applyConfChange(r: Raft, change: AnyConfChange): ConfState {
   return switchTo(r, changed.value);
 }
 
-/** Membership from a snapshot or at start: nothing is known of anybody. */
+/** Installs the membership from a snapshot or at startup, and resets every member's progress. */
 export function installConfState(r: Raft, state: ConfState): ConfState {
   const config = restoreConfig(state);
   r.trk.progress = SHARED_EMPTY_LIST;
@@ -34,26 +34,26 @@ function switchTo(r: Raft, changed: ChangedConfig): ConfState {
   if (r.role !== 'leader') return state;
   const own = r.progressOf(r.id);
   if (own === undefined || (own.isLearner && r.trk.survivors === null)) {
-    // A removed leader keeps leading (without counting itself) until something ends it, or steps down at once.
+    // A removed or demoted leader steps down only with `stepDownOnRemoval`. Otherwise it keeps leading, without counting itself.
     if (r.settings.stepDownOnRemoval) r.becomeFollower(r.term, NONE);
     return state;
   }
   if (config.incoming.length === 0) return state;
   if (maybeCommit(r)) {
-    // The quorum may have become smaller.
+    // A smaller quorum has committed more entries, so announce the new commit index.
     broadcastAppend(r);
   } else {
     for (const { id } of r.trk.progress) if (id !== r.id) maybeSendAppend(r, id, false);
   }
-  // Nobody is left whose answer to a heartbeat would confirm the reads that wait. raft-rs answers them here too.
+  // With one voter left, no heartbeat response will confirm the waiting reads. raft-rs also answers them here.
   if (r.trk.hasOneVoter()) answerConfirmedReads(r);
   if (r.leadTransferee !== NONE && !isVoter(config, r.leadTransferee)) r.leadTransferee = NONE;
   return state;
 }
 
 /**
- * The state machine has applied up to `index`. A leader in a joint configuration that leaves by itself proposes to
- * leave as soon as the change that entered it is applied.
+ * Records that the state machine has applied up to `index`. With `autoLeave`, the leader proposes to leave the joint configuration as soon
+ * as the change that entered it is applied.
  */
 export function appliedTo(r: Raft, index: number, size: number): void {
   const applied = Math.max(index, r.log.applied);
@@ -71,15 +71,15 @@ export function appliedTo(r: Raft, index: number, size: number): void {
   }
 }
 
-/** Storage has written the snapshot. */
+/** Records that storage has persisted the snapshot. */
 export function appliedSnapshot(r: Raft, snapshot: Snapshot): void {
   r.log.unstable.stableSnapTo(snapshot.index);
   appliedTo(r, snapshot.index, 0);
 }
 
 /**
- * Replaces the log and the membership by a leader's snapshot. False if it brings nothing new, or is not for us:
- * then at most the commit index moves.
+ * Replaces the log and the membership with a leader's snapshot. Returns false if the snapshot has nothing new or does not include this
+ * peer. In that case at most the commit index advances.
  */
 export function restoreSnapshot(r: Raft, snapshot: Snapshot): boolean {
   const { log } = r;
@@ -122,7 +122,7 @@ function name(snapshot: Snapshot): string {
   return `[index: ${snapshot.index}, term: ${snapshot.term}]`;
 }
 
-/** Membership in the reference's snapshot notation. */
+/** Formats a `ConfState` as etcd-io/raft prints it. */
 export function describeConfState(state: ConfState): string {
   const list = (ids: readonly PeerId[]): string => `[${ids.join(' ')}]`;
   return (

@@ -13,10 +13,10 @@ import {
 /** A message still being filled in by the core. */
 export type Draft = { -readonly [K in keyof Message]: Message[K] };
 
-/** Context of a vote request that a leadership transfer started: it may break a leader's lease. */
+/** The context of a vote request during a leader transfer. Voters handle such a request even while the leader's lease is valid. */
 export const CAMPAIGN_TRANSFER = 'CampaignTransfer';
 
-/** A message with nothing in it yet. Every message is born here, so all share one hidden class. */
+/** Returns an empty message. All messages are created here, so that they share one hidden class. */
 export function draft(type: MessageType, from: PeerId, to: PeerId): Draft {
   return {
     type,
@@ -39,21 +39,21 @@ export function draft(type: MessageType, from: PeerId, to: PeerId): Draft {
   };
 }
 
-/** A message as a caller (harness, test, raftstore) writes it: only what differs from empty. */
+/** Builds a message from the fields that differ from the defaults. */
 export function makeMessage(type: MessageType, from: PeerId, to: PeerId, fields?: Partial<Message>): Message {
   return fields === undefined
     ? draft(type, from, to)
     : Object.assign(draft(type, from, to), fields, { type, from, to });
 }
 
-/** A proposal of `entries` (their term and index are set by the leader). */
+/** Builds a proposal of `entries`. The leader sets their term and index. */
 export function proposal(from: PeerId, entries: readonly Entry[]): Message {
   const m = draft('MsgProp', from, NONE);
   m.entries = entries;
   return m;
 }
 
-/** A snapshot on its way to `to`. */
+/** Builds a `MsgSnap` that sends `snapshot` to `to`. */
 export function snapshotMessage(from: PeerId, to: PeerId, term: number, snapshot: Snapshot): Message {
   const m = draft('MsgSnap', from, to);
   m.term = term;
@@ -61,17 +61,17 @@ export function snapshotMessage(from: PeerId, to: PeerId, term: number, snapshot
   return m;
 }
 
-/** Index of the last entry of an append. */
+/** Returns the index of an append's last entry. */
 export function endOf(m: Message): number {
   return m.index + m.entries.length;
 }
 
-/** Whether `id` is one of the node's own storage threads. */
+/** True if `id` is one of the node's own storage threads. */
 export function isLocalThread(id: PeerId): boolean {
   return id === APPEND_THREAD || id === APPLY_THREAD;
 }
 
-/** Types that only the node itself (or its storage threads) may step. */
+/** True for message types that only the node itself or its storage threads may step. */
 export function isLocalType(type: MessageType): boolean {
   switch (type) {
     case 'MsgHup':
@@ -89,7 +89,7 @@ export function isLocalType(type: MessageType): boolean {
   }
 }
 
-/** Types that answer something: taken only from members. */
+/** True for response types, which a peer accepts only from members. */
 export function isResponseType(type: MessageType): boolean {
   switch (type) {
     case 'MsgAppResp':

@@ -1,4 +1,4 @@
-/** What raft-rs adds and TiKV relies on, each as an option. */
+/** Tests the options that raft-rs adds and TiKV relies on. */
 import { describe, expect, it } from 'vitest';
 import { makeEntry } from './entry.ts';
 import { makeMessage } from './message.ts';
@@ -174,7 +174,7 @@ describe('options of raft-rs', () => {
       cluster.lose = (m) => m.to === 3 || m.type === 'MsgAppResp';
       cluster.propose(1, 'y');
       expect(committed(2)).toBe(responsesCarryCommit ? 3 : 0);
-      // The entry is on a quorum, but nobody was told; then heartbeats and their answers tell it.
+      // The entry is on a quorum, but the followers learn of its commit only from the heartbeats that follow.
       cluster.heal();
       cluster.tick(1, 1);
       cluster.settle();

@@ -1,34 +1,36 @@
 import { Inflights, type InflightLimits } from './inflights.ts';
 import type { PeerId } from './types.ts';
 
-/** How a leader treats a follower; see {@link Progress}. */
+/** The state of replication to a follower; see {@link Progress}. */
 export type ProgressState = 'probe' | 'replicate' | 'snapshot';
 
-/** What a leader knows of a follower only where agents relay. */
+/** The leader's additional state for one follower under follower replication. */
 export interface RelayProgress {
-  /** The peer that was last asked to pass entries on to it; 0 when the leader sent them itself. */
+  /** The peer that was last asked to forward entries to the follower, or 0 if the leader sent them directly. */
   readonly agent: number;
-  /** It was the last agent of its zone; kept only where that decides who is the next. */
+  /** True if the follower was the last agent of its zone. Kept only under the `sticky` policy. */
   readonly serves: boolean;
-  /** It missed entries that an agent had for it: for now the leader sends them itself. */
+  /** True if the follower missed entries that its agent was to forward. For now the leader sends them directly. */
   readonly missed: boolean;
-  /** What it had when a neighbour was asked to catch it up; −1 before. Still that much: the neighbour could not. */
+  /**
+   * The follower's match index when a neighbour was last asked to catch it up, or −1. While it is unchanged, no neighbour is asked again.
+   */
   readonly askedAt: number;
-  /** Heard from between the last quorum check and the one before. */
+  /** True if the follower was active in the interval before the last quorum check. */
   readonly heardBefore: boolean;
-  /** Last index sent to it, by whatever way, when the last heartbeat left that served no read. */
+  /** The last index sent to the follower, directly or through an agent, as of the last heartbeat without a read context. */
   readonly sentAtBeat: number;
-  /** The same at the leader's last tick. */
+  /** The last index sent to the follower, as of the leader's last tick. */
   readonly sentAtTick: number;
-  /** The same at the tick before: an agent has had a whole tick to pass that on. */
+  /** The last index sent to the follower, as of the tick before the last. An agent has had a whole tick to forward it. */
   readonly overdue: number;
-  /** The index that the last follow-up asked it for; −1 before. */
+  /** The index that the leader last checked on the follower with an empty append, or −1. */
   readonly followedUp: number;
 }
 
 /**
- * What a leader knows of one follower: `nextIndex` and `matchIndex` in the paper's figure 2, and the state of the flow to
- * it (etcd-io/raft: tracker/progress.go).
+ * The leader's replication state for one follower: `nextIndex` and `matchIndex` in the paper's figure 2, and the state of flow control
+ * (etcd-io/raft: tracker/progress.go).
  *
  *                refused append, unreachable
  *              ┌───────────────────────────────┐
@@ -42,9 +44,9 @@ export interface RelayProgress {
  *            │ snapshot │
  *            └──────────┘
  *
- * In `probe` the leader does not know where the logs agree, so it sends one append and waits for the answer. In `replicate` it
- * knows, and sends further appends without waiting, as many as the window allows. In `snapshot` the follower needs entries that were
- * compacted away, and gets no appends until the snapshot has arrived or failed.
+ * In `probe` the leader does not know where the logs agree, so it sends one append and waits for the answer. In `replicate` it knows, and
+ * sends further appends without waiting, as many as the window allows. In `snapshot` the follower needs entries that were compacted away,
+ * and gets no appends until the snapshot has arrived or failed.
  */
 export class Progress {
   readonly id: PeerId;
@@ -55,24 +57,24 @@ export class Progress {
   /** Index of the next entry to send. */
   next: number;
   state: ProgressState = 'probe';
-  /** Heard from since the last quorum check. */
+  /** True if the follower has responded since the last quorum check. */
   recentActive = false;
-  /** No append until something is heard (probe: one is out; replicate: the window is full). */
+  /** True if appends wait for a response: a probe is outstanding, or the inflight window is full. */
   paused = false;
   /** Index of the snapshot being sent, 0 for none. */
   pendingSnapshot = 0;
   isLearner = false;
   /** Highest commit index sent to the follower. */
   sentCommit = 0;
-  /** Its zone, as the leader was told; 0 for unknown. Used by group commit (raft-rs) and by relays. */
+  /** The follower's zone as the leader knows it, or 0 if unknown. Used by group commit (raft-rs) and by follower replication. */
   zone = 0;
-  /** What is known of it where agents relay, else null. Replaced, never changed. */
+  /** The follower's state under follower replication, or null. It is replaced, never mutated. */
   relay: RelayProgress | null = null;
-  /** The follower asked for a snapshot at or above this index, 0 if it did not (raft-rs). */
+  /** The minimum index of the snapshot that the follower has requested, or 0 (raft-rs). */
   requestedSnapshot = 0;
-  /** Highest commit index the follower told of; 0 unless `responsesCarryCommit` (raft-rs `committed_index`). */
+  /** Highest commit index the follower has reported; 0 unless `responsesCarryCommit` (raft-rs `committed_index`). */
   committed = 0;
-  /** An asynchronous fetch of cold entries is under way. */
+  /** True while cold entries are being fetched for the follower. */
   fetching = false;
 
   constructor(id: PeerId, next: number, limits: InflightLimits) {
@@ -81,7 +83,7 @@ export class Progress {
     this.next = next;
   }
 
-  /** A copy that goes its own way. */
+  /** Returns an independent copy. */
   clone(): Progress {
     const copy = new Progress(this.id, this.next, this.inflights.limits);
     copy.inflights.copyFrom(this.inflights);
@@ -108,7 +110,7 @@ export class Progress {
     this.inflights.reset();
   }
 
-  /** Looks for where the logs agree: one append at a time, from `match + 1`, or from after the snapshot that was sent. */
+  /** Enters the probe state, starting at `match + 1` or after the snapshot that was sent. */
   becomeProbe(): void {
     if (this.state === 'snapshot') {
       const pending = this.pendingSnapshot;
@@ -121,13 +123,13 @@ export class Progress {
     this.sentCommit = Math.min(this.sentCommit, this.next - 1);
   }
 
-  /** The logs agree up to `match`: a window of appends from there. */
+  /** Enters the replicate state, in which appends are pipelined from `match + 1`. */
   becomeReplicate(): void {
     this.resetState('replicate');
     this.next = this.match + 1;
   }
 
-  /** A snapshot as of `index` is on its way: nothing else is sent meanwhile. */
+  /** Enters the snapshot state for a snapshot at `index`. No appends are sent in this state. */
   becomeSnapshot(index: number): void {
     this.resetState('snapshot');
     this.pendingSnapshot = index;
@@ -137,8 +139,8 @@ export class Progress {
   }
 
   /**
-   * The follower refused the append after `rejected` because it wants a snapshot at or above `index`. False where the
-   * request is stale, or a snapshot is already on its way.
+   * Records that the follower rejected the append after `rejected` to request a snapshot at or above `index`. Returns false if the request
+   * is stale, or a snapshot is already in flight.
    */
   requestSnapshot(rejected: number, index: number): boolean {
     if (this.state === 'snapshot' || (this.state === 'replicate' && rejected < this.match)) return false;
@@ -163,12 +165,12 @@ export class Progress {
     }
   }
 
-  /** Whether sending `commit` now could move the follower's commit index. */
+  /** True if sending `commit` now could advance the follower's commit index. */
   canBumpCommit(commit: number): boolean {
     return commit > this.sentCommit && this.sentCommit < this.next - 1;
   }
 
-  /** The follower acknowledged `index`. Returns false if that was already known. */
+  /** Records that the follower acknowledged `index`. Returns false if that was already known. */
   maybeUpdate(index: number): boolean {
     if (index <= this.match) return false;
     this.match = index;
@@ -195,7 +197,7 @@ export class Progress {
     return true;
   }
 
-  /** Whether nothing may be sent now. */
+  /** True if no append may be sent to the follower now. */
   isPaused(): boolean {
     return this.state === 'snapshot' || this.paused || this.fetching;
   }
@@ -207,7 +209,7 @@ const STATE_NAMES: Readonly<Record<ProgressState, string>> = {
   snapshot: 'StateSnapshot',
 };
 
-/** One line of text; what is not unusual is left out. */
+/** Formats a follower's progress as one line, omitting fields that have their usual values. */
 export function describeProgress(pr: Progress): string {
   let text = `${STATE_NAMES[pr.state]} match=${pr.match} next=${pr.next}`;
   if (pr.isLearner) text += ' learner';

@@ -6,7 +6,7 @@ import { changesOf } from './confchange.ts';
 import { appendProposals, broadcastAppend } from './replication.ts';
 import { NONE, type AnyConfChange, type Entry, type Message, type ProposeResult } from './types.ts';
 
-/** The leader takes in a proposal, or drops it for one of the reasons of {@link ProposeResult}. */
+/** Appends and broadcasts a proposal on the leader, or drops it and returns the reason. */
 export function leaderPropose(r: Raft, m: Message): ProposeResult {
   assert(m.entries.length > 0, 'empty proposal');
   if (r.progressOf(r.id) === undefined) return 'dropped-not-member';
@@ -24,8 +24,8 @@ export function leaderPropose(r: Raft, m: Message): ProposeResult {
 }
 
 /**
- * Only one membership change may be in the log and not applied. A change that comes too early or at the wrong moment
- * of a joint configuration is replaced by an empty entry, so that the proposer still sees its proposal pass.
+ * Replaces each invalid membership change with an empty entry, so that the proposal still succeeds. A change is invalid if another is not
+ * yet applied, or if it does not fit the state of the joint configuration.
  */
 function checkConfChanges(r: Raft, entries: readonly Entry[]): readonly Entry[] {
   let checked: Entry[] | null = null;
@@ -69,14 +69,14 @@ const CHANGE_NAMES = {
   'add-learner-node': 'ConfChangeAddLearnerNode',
 } as const;
 
-/** A change as the reference's log lines show it. */
+/** Formats a membership change as the log lines of etcd-io/raft do. */
 function describeConfChange(change: AnyConfChange): string {
   const transition = TRANSITION_NAMES[change.v === 1 ? 'auto' : change.transition];
   const parts = changesOf(change).map((c) => ` changes:{type:${CHANGE_NAMES[c.type]} node_id:${c.nodeId}}`);
   return `transition:${transition}${parts.join('')}`;
 }
 
-/** The proposal entry of a membership change. */
+/** Builds the entry that proposes a membership change. */
 export function confChangeEntry(change: AnyConfChange): Entry {
   return makeEntry(0, 0, change.v === 1 ? 'conf-change' : 'conf-change-v2', null, change);
 }

@@ -27,7 +27,7 @@ function dumbCommitted(voters: readonly PeerId[], known: ReadonlyMap<PeerId, Ack
   return 0;
 }
 
-/** The definition itself: does every way for the missing to vote give the same end? */
+/** A naive election result, which checks whether all possible votes of the missing peers give the same outcome. */
 function dumbVote(voters: readonly PeerId[], known: ReadonlyMap<PeerId, boolean>): string {
   if (voters.length === 0) return 'won';
   const wins = (missingSay: boolean): boolean =>

@@ -1,30 +1,30 @@
 import type { PeerId } from './types.ts';
 
-/** Where an election stands. */
+/** The state of an election. */
 export type VoteResult = 'pending' | 'lost' | 'won';
 
-/** What is asked of a peer by quorum arithmetic: how far it acknowledged, and its commit group. */
+/** The inputs of the commit calculation for one peer: its acknowledged index and its commit group. */
 export interface Acked {
-  /** Highest index it acknowledged. */
+  /** The highest index that the peer has acknowledged. */
   readonly match: number;
-  /** Its zone, 0 for unknown: commit groups are zones. */
+  /** The peer's zone, which is its commit group, or 0 if unknown. */
   readonly zone: number;
 }
 
 type Acks = Pick<ReadonlyMap<PeerId, Acked>, 'get'>;
 type Votes = Pick<ReadonlyMap<PeerId, boolean>, 'get'>;
 
-/** Scratch for sorting acknowledged indexes; holds no state between calls. */
+/** A reusable array for sorting acknowledged indexes. It holds no state between calls. */
 const scratch: number[] = [];
 
-/** Voters in a majority of `n`. */
+/** Returns the size of a majority of `n` voters. */
 export function majoritySize(n: number): number {
   return (n >>> 1) + 1;
 }
 
 /**
- * The highest index that a majority of `voters` acknowledged. Unknown peers count as 0; no voters at all means
- * `Infinity`, so that an empty half never holds back the other.
+ * Returns the highest index that a majority of `voters` acknowledged. Unknown peers count as 0; no voters at all means `Infinity`, so that
+ * an empty half never holds back the other.
  */
 export function majorityCommitted(voters: readonly PeerId[], acks: Acks): number {
   const n = voters.length;
@@ -43,22 +43,21 @@ export function majorityCommitted(voters: readonly PeerId[], acks: Acks): number
   return scratch[n - majoritySize(n)] as number;
 }
 
-/** Both halves of a joint configuration must agree (paper §6); an empty `outgoing` is no constraint. */
+/** Returns the highest index that a majority of each half has acknowledged (paper §6). An empty `outgoing` is ignored. */
 export function jointCommitted(incoming: readonly PeerId[], outgoing: readonly PeerId[], acks: Acks): number {
   const index = majorityCommitted(incoming, acks);
   return outgoing.length === 0 ? index : Math.min(index, majorityCommitted(outgoing, acks));
 }
 
 /**
- * Group commit (raft-rs: src/quorum/majority.rs): an index counts only when it is in a majority *and* in at least two
- * commit groups. Peers without a group take part in the majority only. With fewer than two groups there is nothing to
- * spread over: if every voter is in the one group the majority decides, else (some have no group yet) the
- * slowest voter does.
+ * Returns the commit index under group commit (raft-rs: src/quorum/majority.rs): the highest index that is on a majority *and* in at least
+ * two commit groups. Peers without a group count only towards the majority. With fewer than two groups, the majority decides if every voter
+ * has a group, and otherwise the slowest voter does.
  */
 export function groupMajorityCommitted(voters: readonly PeerId[], acks: Acks): number {
   const majority = majorityCommitted(voters, acks);
   if (voters.length === 0) return majority;
-  // Best acknowledged index per group; the second best group's is the highest index present in two groups.
+  // The highest acknowledged index of each group. The second highest of these is the highest index that two groups have.
   const best = new Map<number, number>();
   let slowest = Infinity;
   let ungrouped = false;
@@ -84,7 +83,7 @@ export function groupMajorityCommitted(voters: readonly PeerId[], acks: Acks): n
   return Math.min(majority, second);
 }
 
-/** {@link groupMajorityCommitted} of both halves. */
+/** Returns the lower {@link groupMajorityCommitted} of the two halves. */
 export function groupJointCommitted(
   incoming: readonly PeerId[],
   outgoing: readonly PeerId[],
@@ -93,7 +92,7 @@ export function groupJointCommitted(
   return Math.min(groupMajorityCommitted(incoming, acks), groupMajorityCommitted(outgoing, acks));
 }
 
-/** The election so far among `voters`; who is missing from `votes` has not voted yet. No voters: won. */
+/** Returns the state of an election among `voters`. A peer missing from `votes` has not voted yet. With no voters, the election is won. */
 export function majorityVote(voters: readonly PeerId[], votes: Votes): VoteResult {
   if (voters.length === 0) return 'won';
   let yes = 0;
@@ -108,7 +107,7 @@ export function majorityVote(voters: readonly PeerId[], votes: Votes): VoteResul
   return yes + missing >= needed ? 'pending' : 'lost';
 }
 
-/** An election is won in both halves or not at all, and lost as soon as one half is lost. */
+/** Returns the state of a joint election: won if both halves are won, and lost as soon as either is lost. */
 export function jointVote(
   incoming: readonly PeerId[],
   outgoing: readonly PeerId[],

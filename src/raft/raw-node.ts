@@ -35,7 +35,7 @@ import {
   type StepResult,
 } from './types.ts';
 
-/** What a clone does not share with its original. */
+/** Replacements for parts of a peer when it is cloned. */
 export interface CloneParts {
   /** The clone's storage; default a clone of the original's. */
   readonly storage?: MemoryStorage;
@@ -43,7 +43,7 @@ export interface CloneParts {
   readonly logger?: LogSink | null;
 }
 
-/** What an owner may read of a peer's state. */
+/** The members of a peer's state that the application may use. */
 type Shown =
   | 'id'
   | 'role'
@@ -58,15 +58,15 @@ type Shown =
   | 'committedInTerm';
 
 /**
- * One peer of a raft group, as its owner handles it: messages and ticks go in, {@link Ready} comes out. Nothing in here
- * reads a clock, draws unseeded chance or does I/O: equal inputs give equal outputs.
+ * One peer of a Raft group, as the application sees it: messages and ticks go in, and {@link Ready} comes out. A peer reads no clock, does
+ * no I/O and uses only seeded randomness, so equal inputs give equal outputs.
  */
 export type RawNode = Readonly<Omit<Node, Exclude<keyof Raft, Shown>>>;
 
-/** The state of a peer with the methods for its owner, who sees it as a {@link RawNode}. */
+/** A peer's state with its public methods. The application sees it as a {@link RawNode}. */
 class Node extends Raft {
   private owed = new Owed();
-  /** A Ready with more than messages waits for `advance()`. */
+  /** True if the last Ready has work that `advance()` must confirm. */
   private owes = false;
 
   /** The durable part of the log. */
@@ -94,37 +94,37 @@ class Node extends Raft {
     return this.log.lastIndex;
   }
 
-  /** Term at `index`; negative where the entry is compacted or not written yet. */
+  /** Returns the term at `index`, or a negative number if the entry is compacted or not written yet. */
   termAt(index: number): number {
     return this.log.termAt(index);
   }
 
-  /** The entry at `index`, or null where it is compacted or not written yet. */
+  /** Returns the entry at `index`, or null if it is compacted or not written yet. */
   entryAt(index: number): Entry | null {
     return this.log.entryAt(index);
   }
 
-  /** The membership in force. */
+  /** The current membership configuration. */
   get config(): MemberConfig {
     return this.trk.config;
   }
 
-  /** A membership change is in the log, or may be, and is not applied: another would be refused. */
+  /** True if the log may hold an unapplied membership change, so that another would be rejected. */
   get confChangePending(): boolean {
     return this.pendingConfIndex > this.log.applied;
   }
 
-  /** Index of a snapshot that was taken in and is not durable yet, 0 without one. */
+  /** The index of a received snapshot that is not yet durable, or 0. */
   get restoringTo(): number {
     return this.log.unstable.snapshot?.index ?? 0;
   }
 
-  /** Highest index known to be durable on `id`; -1 for strangers. Only meaningful on a leader. */
+  /** Returns the highest index known to be durable on `id`, or -1 if `id` is not a member. Only meaningful on a leader. */
   matchOf(id: PeerId): number {
     return this.progressOf(id)?.match ?? -1;
   }
 
-  /** One tick passes: timeouts, heartbeats and quorum checks are counted in them. */
+  /** Advances the logical clock by one tick. Ticks drive election timeouts, heartbeats and quorum checks. */
   tick(): void {
     tick(this);
   }
@@ -134,32 +134,35 @@ class Node extends Raft {
     step(this, makeMessage('MsgHup', NONE, NONE));
   }
 
-  /** Campaigns among `survivors` alone, and leads with them in place of a quorum (`force.ts`). */
+  /** Campaigns among `survivors` only, who then replace the quorum (`force.ts`). */
   forceCampaign(survivors: readonly PeerId[]): void {
     forceCampaign(this, survivors);
   }
 
-  /** From {@link forceCampaign} until {@link endForce}, or until this peer becomes a follower. */
+  /** True from {@link forceCampaign} until {@link endForce}, or until this peer becomes a follower. */
   get isForced(): boolean {
     return this.trk.survivors !== null;
   }
 
-  /** Majorities count again. */
+  /** Ends forced leadership, so that quorums are majorities again. */
   endForce(): void {
     endForce(this);
   }
 
-  /** Offers one entry. `ok` means taken in or passed on to the leader, not committed; else why it was dropped. */
+  /**
+   * Proposes one entry. Returns `ok` if it was appended or forwarded to the leader, which does not mean committed, or else why it was
+   * dropped.
+   */
   propose(data: Payload): ProposeResult {
     return this.proposeEntries([makeEntry(0, 0, 'normal', data, null)]);
   }
 
-  /** Several proposals in one message: one append to each follower. */
+  /** Proposes several entries in one message, so that each follower gets one append. */
   proposeBatch(data: readonly Payload[]): ProposeResult {
     return this.proposeEntries(data.map((item) => makeEntry(0, 0, 'normal', item, null)));
   }
 
-  /** Taken in does not mean carried out: an ill-timed change is replaced by an empty entry. */
+  /** Proposes a membership change. Even if the result is `ok`, the leader may have replaced an invalid change with an empty entry. */
   proposeConfChange(change: AnyConfChange): ProposeResult {
     return this.proposeEntries([confChangeEntry(change)]);
   }
@@ -168,12 +171,12 @@ class Node extends Raft {
     return step(this, proposal(this.id, entries)) as ProposeResult;
   }
 
-  /** To be called when a committed membership entry is applied; gives the new membership. */
+  /** Installs a membership change and returns the new membership. Call this when applying a committed membership entry. */
   applyConfChange(change: AnyConfChange): ConfState {
     return applyConfChange(this, change);
   }
 
-  /** A message from another peer or from a storage thread. */
+  /** Handles a message from another peer or from a storage thread. */
   step(m: Message): StepResult {
     if (!isLocalThread(m.from)) {
       if (isLocalType(m.type)) return 'local-message';
@@ -182,12 +185,12 @@ class Node extends Raft {
     return step(this, m);
   }
 
-  /** Whether {@link ready} has anything to say. */
+  /** True if {@link ready} would return any work. */
   hasReady(): boolean {
     return hasReady(this);
   }
 
-  /** What is to be done now; taken out, so that the next call gives what comes after. */
+  /** Returns the pending work and marks it as taken, so that the next call returns only newer work. */
   ready(): Ready {
     assert(!this.owes, 'ready() again before advance()');
     if (!hasWork(this)) return takeMessages(this);
@@ -196,7 +199,7 @@ class Node extends Raft {
     return ready;
   }
 
-  /** Everything of the last {@link Ready} is done (only without asynchronous storage writes). */
+  /** Confirms that the last {@link Ready} has been handled. Not allowed with asynchronous storage writes. */
   advance(): void {
     assert(!this.settings.asyncStorageWrites, 'advance() with asynchronous storage writes');
     if (this.owes) this.confirm();
@@ -216,21 +219,20 @@ class Node extends Raft {
   }
 
   /**
-   * Takes in entries that are known to be committed, from somebody who is not this group's leader (TiKV hands a merge's
-   * source peer what it lacks this way). Role, term and leader stay. False when the log does not hold `prevIndex` with
-   * `prevTerm`.
+   * Appends entries that are known to be committed but do not come from this group's leader. TiKV uses this to catch up the source peer of
+   * a merge. Role, term and leader are unchanged. Returns false if the log lacks `prevIndex` with `prevTerm`.
    */
   appendCommitted(prevIndex: number, prevTerm: number, entries: readonly Entry[], commit: number): boolean {
     assert(this.role !== 'leader', 'a leader already holds what is committed');
     return this.log.maybeAppend(prevIndex, prevTerm, entries, commit);
   }
 
-  /** Asks for an index from which a linearizable read is safe; it comes back as a ReadState with this `ctx`. */
+  /** Requests a read index for a linearizable read. The result is a ReadState with this `ctx` in a later Ready. */
   readIndex(ctx: string): StepResult {
     return step(this, makeMessage('MsgReadIndex', this.id, this.id, { context: ctx }));
   }
 
-  /** Asks the leader (wherever it is) to hand leadership to `to`. */
+  /** Asks the leader to transfer leadership to `to`. A follower forwards the request. */
   transferLeader(to: PeerId): StepResult {
     return step(this, makeMessage('MsgTransferLeader', to, this.id));
   }
@@ -240,102 +242,101 @@ class Node extends Raft {
     return step(this, makeMessage('MsgForgetLeader', NONE, NONE));
   }
 
-  /** The last message to `id` did not get through. */
+  /** Reports that the last message to `id` could not be delivered. */
   reportUnreachable(id: PeerId): void {
     step(this, makeMessage('MsgUnreachable', id, NONE));
   }
 
-  /** How sending a snapshot to `id` ended. */
+  /** Reports whether the snapshot sent to `id` was delivered. */
   reportSnapshot(id: PeerId, ok: boolean): void {
     step(this, makeMessage('MsgSnapStatus', id, NONE, { reject: !ok }));
   }
 
   /**
-   * Asks the leader for a snapshot although the log would do, as a peer does whose state machine is damaged. It must be
-   * at least as new as this peer's log. Until it comes, appends are refused (raft-rs `request_snapshot`).
+   * Asks the leader for a snapshot at least as new as this peer's log, for example because the state machine is damaged. Appends are
+   * rejected until the snapshot arrives (raft-rs `request_snapshot`).
    */
   requestSnapshot(): SnapshotRequestResult {
     return requestSnapshot(this);
   }
 
-  /** The timeout of the running term, in ticks; the next change of term or role draws anew. */
+  /** Overrides the election timeout, in ticks, until the next change of term or role draws a new one. */
   setRandomizedElectionTimeout(ticks: number): void {
     this.randomizedElectionTimeout = ticks;
   }
 
-  /** Election priority (raft-rs). */
+  /** Sets the election priority (raft-rs). */
   setPriority(priority: number): void {
     this.priority = priority;
   }
 
-  /** Whether followers hear of a new commit index only with the next append or heartbeat (raft-rs). */
+  /** Sets whether followers learn a new commit index only with the next append or heartbeat (raft-rs). */
   setSkipBcastCommit(skip: boolean): void {
     this.skipBcastCommit = skip;
   }
 
   /**
-   * How many committed entries beyond the last durable one a leader may apply (raft-rs). Its next step down brings
-   * `maxApplyUnpersisted` back.
+   * Sets how many committed entries beyond the last durable one a leader may apply (raft-rs). Stepping down restores `maxApplyUnpersisted`.
    */
   setMaxApplyUnpersisted(limit: number): void {
     this.log.maxUnpersisted = limit;
   }
 
-  /** Tells in which zone a member is; 0 for unknown. Used by `groupCommit` (raft-rs) and `relay`. */
+  /** Sets a member's zone, or 0 for unknown. Used by `groupCommit` (raft-rs) and `relay`. */
   assignZone(id: PeerId, zone: number): void {
     const pr = this.progressOf(id);
     if (pr !== undefined) pr.zone = zone;
   }
 
-  /** Why this leader sends `id` its entries itself; null where they travel by an agent, or to one. */
+  /** Returns why this leader sends entries to `id` directly, or null if `id` is an agent or is served by one. */
   whyDirect(id: PeerId): DirectReason | null {
     return whyDirect(this, id);
   }
 
-  /** Why this peer would not grant that request for a vote; null if it would. Changes nothing. */
+  /** Returns why this peer would not grant the vote request, or null if it would. Changes no state. */
   whyNoVote(request: Message): VoteRefusal | null {
     return whyNoVote(this, request);
   }
 
-  /** Whether `id` has confirmed this leader for the oldest read that waits. */
+  /** True if `id` has confirmed this peer's leadership for the oldest waiting read. */
   hasConfirmedRead(id: PeerId): boolean {
     return this.readOnly?.isConfirmedBy(id) ?? false;
   }
 
-  /** Fetches of cold entries that the owner is to start; taken out (raft-rs async log fetch). */
+  /** Removes and returns the fetches of cold entries that the application must start (raft-rs async log fetch). */
   takeLogFetches(): readonly LogFetch[] {
     const { fetches } = this;
     this.fetches = SHARED_EMPTY_LIST;
     return fetches;
   }
 
-  /** A fetch for `to` ended; null when it failed. */
+  /** Reports the end of a log fetch for the follower `to`. `entries` is null if the fetch failed. */
   entriesFetched(to: PeerId, entries: readonly Entry[] | null): void {
     onEntriesFetched(this, to, entries);
   }
 
-  /** A fetch for a relay ended. */
+  /** Reports the end of a log fetch that this peer started as an agent, to forward the entries. */
   relayFetched(fetch: LogFetch): void {
     onRelayRead(this, fetch);
   }
 
-  /** The owner made the snapshot that was wanted: who waits for it at the leader's request gets it. */
+  /** Reports that the application has created the requested snapshot. It is sent to any peers for which the leader asked this one. */
   snapshotMade(): void {
     sendOwedSnapshots(this);
   }
 
-  /** Visits what a leader knows of each member, ascending; nothing on others. */
+  /** Calls `visit` with each member's progress, in order of id. Does nothing unless this peer is the leader. */
   forEachProgress(visit: (id: PeerId, pr: Progress) => void): void {
     if (this.role !== 'leader') return;
     for (const pr of this.trk.progress) visit(pr.id, pr);
   }
 
-  /** Everything worth showing, as plain data (allocates: not for hot paths). */
+  /** Returns the peer's status as plain data. It allocates, so avoid it on hot paths. */
   status(): Status {
     return statusOf(this);
   }
 
-  /** A copy that goes its own way from here. Containers are copied; entries, payloads and settings are shared. */
+  /** Returns an independent copy. Containers are copied; entries, payloads and settings are shared. */
   clone(parts?: CloneParts): RawNode {
     const storage = parts?.storage ?? this.log.storage.clone();
     const sink = parts?.logger === undefined ? this.sink : parts.logger;
@@ -346,7 +347,7 @@ class Node extends Raft {
   }
 }
 
-/** A new or restarted peer: term, vote, log and membership come from `config.storage`. */
+/** Starts or restarts a peer. Term, vote, log and membership come from `config.storage`. */
 export function startNode(config: Config | SettledConfig): RawNode {
   assert(config.id > 0, 'a peer id is positive');
   const settings = 'settings' in config ? config.settings : resolveConfig(config);

@@ -5,60 +5,60 @@ import type { Message, PeerId } from './types.ts';
 
 /** A read that waits for a quorum to confirm its leader. */
 export interface PendingRead {
-  /** The leader's commit index when the read arrived: what the answer must have applied. */
+  /** The leader's commit index when the read arrived. The read may be served once this index is applied. */
   readonly index: number;
-  /** The read as it came, to be answered. */
+  /** The original `MsgReadIndex`, which the response needs. */
   readonly request: Message;
 }
 
 /**
- * Reads a leader has accepted but not confirmed, numbered 1, 2, 3 … in order of arrival. A heartbeat carries the
- * newest number; an answer confirms that one and every earlier one (etcd-io/raft#397).
+ * Reads a leader has accepted but not confirmed, numbered 1, 2, 3 … in order of arrival. A heartbeat carries the newest number; a response
+ * confirms that read and every earlier one (etcd-io/raft#397).
  */
 export class ReadOnly {
-  /** Number of the newest read. */
+  /** The sequence number of the newest read. */
   private newest = 0;
-  /** Reads `newest - pending.length + 1 … newest`. */
+  /** The unconfirmed reads, numbered `newest - pending.length + 1 … newest`. */
   private pending: readonly PendingRead[] = SHARED_EMPTY_LIST;
-  /** Newest number confirmed by each peer. */
+  /** By peer, the number of the newest read that it has confirmed. */
   private readonly acks = new Map<PeerId, Acked>();
 
-  /** Remembers a read; its number is what heartbeats carry from now on. */
+  /** Queues a read and returns its number, which heartbeats carry from now on. */
   add(index: number, request: Message): number {
     this.pending = appendedTo(this.pending, { index, request });
     this.newest++;
     return this.newest;
   }
 
-  /** Numbers begin again when no read waits: late answers are then taken for new ones (rule `read-context-unique` off). */
+  /** Restarts the numbering if no read waits. Late responses can then confirm new reads (rule `read-context-unique` off). */
   reuse(): void {
     if (this.pending.length > 0) return;
     this.newest = 0;
     this.acks.clear();
   }
 
-  /** The context of the next heartbeat: the newest unconfirmed number, or empty when none waits. */
+  /** Returns the context for the next heartbeat: the number of the newest read, or an empty string if no read waits. */
   heartbeatContext(): string {
     return this.pending.length === 0 ? '' : String(this.newest);
   }
 
-  /** Reads that are not confirmed. */
+  /** The number of unconfirmed reads. */
   get waiting(): number {
     return this.pending.length;
   }
 
-  /** `from` confirmed everything up to number `position`. */
+  /** Records that `from` has confirmed all reads up to number `position`. */
   ack(from: PeerId, position: number): void {
     const before = this.acks.get(from);
     if (before === undefined || before.match < position) this.acks.set(from, { match: position, zone: 0 });
   }
 
-  /** Whether a read waits, and `id` has confirmed the oldest. */
+  /** True if a read waits, and `id` has confirmed the oldest. */
   isConfirmedBy(id: PeerId): boolean {
     return this.waiting > 0 && (this.acks.get(id)?.match ?? 0) > this.newest - this.waiting;
   }
 
-  /** Takes out the reads that a quorum of `config` has confirmed, oldest first. */
+  /** Removes and returns the reads that a quorum of `config` has confirmed, oldest first. */
   advance(config: MemberConfig): readonly PendingRead[] {
     const confirmed =
       config.outgoing.length === 0
@@ -72,7 +72,7 @@ export class ReadOnly {
     return pending.slice(0, count);
   }
 
-  /** A copy that goes its own way. */
+  /** Returns an independent copy. */
   clone(): ReadOnly {
     const copy = new ReadOnly();
     copy.newest = this.newest;

@@ -6,14 +6,14 @@ import { broadcastHeartbeat } from './replication.ts';
 import { NONE, type Message, type StepResult } from './types.ts';
 
 /**
- * Linearizable reads (thesis §6.4). The answer is an index: a peer that has applied it may serve the
- * read. `safe` proves by a round of heartbeats that the leader is still leader; `lease-based` trusts the clocks.
+ * Handles a linearizable read on the leader (thesis §6.4). The result is an index, and a peer that has applied it may serve the read.
+ * `safe` confirms leadership with a round of heartbeats, and `lease-based` trusts the clocks.
  */
 export function leaderReadIndex(r: Raft, m: Message): void {
   if (r.settings.singletonReadsAtOnce && r.trk.hasOneVoter()) {
     answer(r, m, r.log.committed);
   } else if (r.settings.rules.readOwnTerm && !r.committedInTerm()) {
-    // What is committed is not known yet. That holds for a group of one too: its commit index may have been lost in a
+    // The leader does not know the latest commit index yet. That holds for a group of one too: its commit index may have been lost in a
     // restart, or was known to a removed leader only (found by fuzzing).
     if (!r.settings.dropEarlyReads) r.pendingReads = appendedTo(r.pendingReads, m);
   } else if (r.trk.hasOneVoter() && r.trk.config.incoming[0] === r.id) {
@@ -35,7 +35,7 @@ function confirm(r: Raft, m: Message): void {
   broadcastHeartbeat(r);
 }
 
-/** The first commit of the term happened: reads that came before it can start. */
+/** Restarts the reads that waited for the term's first commit, once that has happened. */
 export function releasePendingReads(r: Raft): void {
   if (r.pendingReads.length === 0 || !r.committedInTerm()) return;
   const waiting = r.pendingReads;
@@ -43,14 +43,14 @@ export function releasePendingReads(r: Raft): void {
   for (const m of waiting) leaderReadIndex(r, m);
 }
 
-/** A heartbeat answer with a context confirms that read and every earlier one. */
+/** Handles the context of a heartbeat response, which confirms that read and all earlier ones. */
 export function onReadAck(r: Raft, m: Message): void {
   if (m.context === '' || r.settings.readOnly !== 'safe' || r.readOnly === null) return;
   r.readOnly.ack(m.from, Number(m.context));
   answerConfirmedReads(r);
 }
 
-/** Answers the waiting reads that a quorum of the present voters has confirmed. */
+/** Answers the waiting reads that a quorum of the current voters has confirmed. */
 export function answerConfirmedReads(r: Raft): void {
   if (r.readOnly === null || r.readOnly.waiting === 0) return;
   for (const read of r.readOnly.advance(r.trk.config)) answer(r, read.request, read.index);
@@ -67,7 +67,7 @@ function answer(r: Raft, request: Message, index: number): void {
   r.send(m);
 }
 
-/** A follower passes the read on to its leader; without one it is lost and the reader must ask again. */
+/** Forwards a read to the leader. Without a known leader the read is dropped, and the caller must retry. */
 export function followerReadIndex(r: Raft, m: Message): StepResult {
   if (r.lead === NONE) {
     r.sink?.('info', `${hex(r.id)} no leader at term ${r.term}; dropping index reading msg`);

@@ -14,51 +14,53 @@ import {
 } from './types.ts';
 
 /**
- * Everything the core wants done, in one value. Without asynchronous storage writes the caller, in this order: makes
- * hardState, entries and snapshot durable, sends `messages`, applies `committedEntries`, calls `advance()`. With them
- * the caller only passes `messages` on: storage work is among them.
+ * The work that the core needs from its caller. With synchronous storage, the caller does this in order: persists `hardState`, `entries`
+ * and `snapshot`, sends `messages`, applies `committedEntries`, and calls `advance()`. With asynchronous storage writes, the caller only
+ * sends `messages`, which include the storage work.
  */
 export interface Ready {
-  /** Present when leader or role changed. Never durable. */
+  /** The leader and role if either has changed, or null. They are never persisted. */
   readonly softState: SoftState | null;
-  /** Present when it changed. */
+  /** The term, vote and commit index if any has changed, or null. */
   readonly hardState: HardState | null;
   /** Reads that may be served once their index is applied. */
   readonly readStates: readonly ReadState[];
-  /** To be appended to storage, overwriting what is there from the first index on. */
+  /** Entries to append to storage. They overwrite any entries at or after their first index. */
   readonly entries: readonly Entry[];
-  /** To replace everything in storage, or null. */
+  /** A snapshot that replaces everything in storage, or null. */
   readonly snapshot: Snapshot | null;
-  /** To be applied, in order. */
+  /** Committed entries to apply, in order. */
   readonly committedEntries: readonly Entry[];
-  /** To be sent, in order. */
+  /** Messages to send, in order. */
   readonly messages: readonly Message[];
-  /** Whether hardState and entries must be durable before the messages leave (else: soon is enough). */
+  /** True if `hardState` and `entries` must be durable before the messages are sent. Otherwise they may be flushed later. */
   readonly mustSync: boolean;
 }
 
 /**
- * What a synchronous node owes itself once its caller has done what a Ready asked for: the same confirmations that
- * storage threads would send, without making messages of them.
+ * The confirmations that `advance()` gives a peer with synchronous storage after a Ready is handled. With asynchronous writes, the storage
+ * threads send the same confirmations as messages.
  */
 export class Owed {
-  /** Own promises: the vote for oneself, a leader's acknowledgement of its own entries. */
+  /** Responses to the peer itself: a candidate's vote for itself, and a leader's acknowledgement of its own entries. */
   promises: readonly Message[] = SHARED_EMPTY_LIST;
-  /** Term, last index and its term of a write; index 0 for no entries. */
+  /** The peer's term when the Ready was taken. */
   term = 0;
+  /** The last index of the write, or 0 if it has no entries. */
   index = 0;
+  /** The term of the entry at `index`. */
   logTerm = 0;
   snapshot: Snapshot | null = null;
   applied: readonly Entry[] = SHARED_EMPTY_LIST;
 
-  /** Whether nothing is owed: no Ready waits for `advance()`. */
+  /** True if `advance()` has nothing to confirm. */
   isEmpty(): boolean {
     return (
       this.promises.length === 0 && this.index === 0 && this.snapshot === null && this.applied.length === 0
     );
   }
 
-  /** A copy that shares messages and entries. */
+  /** Returns a copy that shares messages and entries. */
   clone(): Owed {
     const copy = new Owed();
     copy.promises = sliceOrSharedEmpty(this.promises);
@@ -83,7 +85,7 @@ function softStateChanged(r: Raft): boolean {
   return r.lead !== r.prevLead || r.role !== r.prevRole;
 }
 
-/** The hard state, which counts as handed out from now on. */
+/** Returns the hard state, and records it as the baseline for the next Ready. */
 export function acceptHardState(r: Raft): HardState {
   r.prevTerm = r.term;
   r.prevVote = r.vote;
@@ -97,12 +99,12 @@ function acceptSoftState(r: Raft): SoftState {
   return { lead: r.lead, role: r.role };
 }
 
-/** Whether {@link takeReady} would have anything to say. */
+/** True if {@link takeReady} would return any work. */
 export function hasReady(r: Raft): boolean {
   return r.msgs !== null || hasWork(r);
 }
 
-/** Anything but messages that may leave at once. */
+/** True if there is work other than messages that may be sent at once. */
 export function hasWork(r: Raft): boolean {
   return (
     r.msgsAfterAppend !== null ||
@@ -115,7 +117,7 @@ export function hasWork(r: Raft): boolean {
   );
 }
 
-/** Heartbeats and their answers: all that an idle group has to say. */
+/** Returns a Ready with messages only. This is the fast path for an idle group, which only exchanges heartbeats. */
 export function takeMessages(r: Raft): Ready {
   const messages = r.msgs ?? SHARED_EMPTY_LIST;
   r.msgs = null;
@@ -132,8 +134,7 @@ export function takeMessages(r: Raft): Ready {
 }
 
 /**
- * Takes what is to be done out of `r` and marks it as handed out. `owed` takes what a synchronous node has to
- * confirm to itself later.
+ * Returns the pending work of `r`, and marks it as in progress. With synchronous storage, it also records what `advance()` must confirm.
  */
 export function takeReady(r: Raft, owed: Owed): Ready {
   const { log } = r;
@@ -169,7 +170,7 @@ export function takeReady(r: Raft, owed: Owed): Ready {
   return out;
 }
 
-/** Synchronous: answers follow the other messages; what the node promised itself waits for `advance`. */
+/** Returns the messages of a synchronous Ready, with append and vote responses last. Responses to the peer itself wait for `advance()`. */
 function withPromises(
   r: Raft,
   msgs: Message[] | null,
@@ -194,7 +195,7 @@ function withPromises(
   return out ?? SHARED_EMPTY_LIST;
 }
 
-/** Asynchronous: what is to be written becomes a message that carries the promises. */
+/** Adds a `MsgStorageAppend` for asynchronous storage. It carries the write, and the responses to send once the write is durable. */
 function withAppendWork(
   r: Raft,
   msgs: Message[] | null,
@@ -213,7 +214,7 @@ function withAppendWork(
     m.commit = hardState.commit;
   }
   m.snapshot = snapshot;
-  // The node's own acknowledgement comes before the one that drops the entries from memory.
+  // The leader's acknowledgement to itself goes before the `MsgStorageAppendResp`, which drops the entries from memory.
   if (r.log.unstable.entries.length > 0 || snapshot !== null) {
     m.responses =
       promises.length === 0 ? [appendResponse(r, snapshot)] : [...promises, appendResponse(r, snapshot)];
@@ -223,7 +224,7 @@ function withAppendWork(
   return appendedTo(msgs ?? SHARED_EMPTY_LIST, m);
 }
 
-/** Asynchronous: committed entries become a message to the apply thread. */
+/** Adds a `MsgStorageApply` that passes the committed entries to the apply thread. */
 function withApplyWork(r: Raft, msgs: readonly Message[], committed: readonly Entry[]): readonly Message[] {
   if (committed.length === 0) return msgs;
   const m: Draft = draft('MsgStorageApply', r.id, APPLY_THREAD);
@@ -233,8 +234,8 @@ function withApplyWork(r: Raft, msgs: readonly Message[], committed: readonly En
 }
 
 /**
- * Confirms the whole log as of now, not only what this write adds. Together with the term it answers for, an old
- * confirmation can never be taken for entries that were overwritten in between and came back (the ABA problem).
+ * Builds the response to a storage write. It confirms the whole log as of now, not only this write's entries. It also carries the current
+ * term, so that a stale response cannot confirm entries that were overwritten and then restored (the ABA problem).
  */
 function appendResponse(r: Raft, snapshot: Snapshot | null): Message {
   const m = draft('MsgStorageAppendResp', APPEND_THREAD, r.id);

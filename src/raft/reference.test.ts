@@ -21,7 +21,7 @@ function check(path: string): void {
   expect(report.passed).toBeGreaterThan(0);
 }
 
-// What the reference scripts do not exercise.
+// These scripts cover what those of etcd-io/raft do not.
 describe('our own scripts', () => {
   it.each(scriptsIn(join(import.meta.dirname, 'testdata')))('%s', check);
 });

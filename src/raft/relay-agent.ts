@@ -4,9 +4,12 @@ import { endOf } from './message.ts';
 import { owesSnapshot } from './relay-snapshots.ts';
 import { NONE, type Message, type PeerId } from './types.ts';
 
-/** What an agent does with what its leader gave it for others of its zone (`relay.ts`). */
+/** The agent's side of follower replication: forwarding the leader's entries to other peers in its zone (`relay.ts`). */
 
-/** A broadcast without entries: the target asks who has them, and that one sends what it vouches for. */
+/**
+ * Handles a `MsgBroadcast` without entries. In `pull` mode, the target passes it to the peer named in `vote`. That peer, or any other
+ * receiver, sends the requested snapshot or entries.
+ */
 export function onRequest(r: Raft, m: Message): void {
   if (m.vote !== NONE && m.vote !== r.id) r.leave({ ...m, to: m.vote, vote: NONE });
   else if (m.responses[0]?.type === 'MsgSnap') owesSnapshot(r, m);
@@ -14,17 +17,17 @@ export function onRequest(r: Raft, m: Message): void {
 }
 
 /**
- * The agent passes on what the broadcast `m` brought it, from its own log and in the leader's name. `taken`: its log now
- * holds the entries of `m`. Where it cannot vouch for what a target needs, the target gets an append without entries: if
- * that does not fit, it says so to the leader, who then serves it directly.
+ * Forwards the entries of the broadcast `m` from the agent's own log, on the leader's behalf. `taken` is true if that log matches the
+ * leader's up to the end of `m`. If the agent cannot supply a target's entries, it sends an empty append. A target that rejects it responds
+ * to the leader, which then serves it directly.
  */
 export function relay(r: Raft, m: Message, taken: boolean): void {
   const { log, settings } = r;
   if (!taken && settings.relay?.onReject === 'abort') return;
-  // Not to the end of this log: behind the leader's last entry there may still be those of a deposed one.
+  // Forward only up to the end of `m`. Beyond that, this log may still have entries of a deposed leader.
   const end = endOf(m);
   for (const head of m.responses) {
-    // A range names no term. This log knows it, where it is the leader's up to there.
+    // In `ranges` mode the header has no term. The agent's log supplies it, provided that the log matches the leader's.
     const isRange = head.logTerm === 0 && head.index > 0;
     const logTerm = isRange && taken ? log.termOrZero(head.index) : head.logTerm;
     if (isRange && logTerm === 0) continue;
@@ -55,8 +58,8 @@ export function relay(r: Raft, m: Message, taken: boolean): void {
 }
 
 /**
- * Entries that an agent had to read from its disk are there. What it was to pass on in the name of a leader is over with that
- * leader's term: this log may have changed since, and so may theirs who would take it for the present leader's.
+ * Forwards entries that the agent had to read from disk. If the leader's term has ended meanwhile, they are dropped: the logs may have
+ * changed, and the target would take the entries for the new leader's.
  */
 export function onRelayRead(r: Raft, { low, high, maxBytes, relay: waiting }: LogFetch): void {
   if (waiting === undefined || r.role === 'leader') return;
@@ -67,7 +70,7 @@ export function onRelayRead(r: Raft, { low, high, maxBytes, relay: waiting }: Lo
   r.leave({ ...waiting, term: r.term, entries: log.slice(low, end, maxBytes) });
 }
 
-/** The broken variant: the agent acknowledges for its targets as well. */
+/** Acknowledges on behalf of a target. This is the faulty behaviour without the rule `relay-own-ack`. */
 function answerFor(r: Raft, target: PeerId, m: Message, end: number): void {
   const ack = r.draft('MsgAppResp', m.from);
   ack.from = target;

@@ -5,21 +5,21 @@ import { chooseAgent, isHeard, note, type SnapshotSource } from './relay.ts';
 import { NONE, type ConfState, type Message, type PeerId, type Snapshot } from './types.ts';
 
 /**
- * Snapshots from a neighbour: a peer that needs one gets it from somebody in its own zone, in the leader's name.
+ * Snapshots under follower replication: a neighbour in the target's zone sends the snapshot on the leader's behalf.
  *
  *     leader ── MsgBroadcast {one head, MsgSnap} ──▶ neighbour ── MsgSnap, in the leader's name ──▶ target
  *       ▲ ◀── MsgBroadcastResp, where it cannot ──────┘                                               │
  *       └──────────────────────────────────────── MsgAppResp ─────────────────────────────────────────┘
  *
- * It may be older than one of the leader's would be: what counts is that the leader's log goes on from there. A neighbour is
- * tried once for each place where a target stands; after that the leader sends.
+ * The neighbour's snapshot may be older than the leader's, as long as the leader's log continues from it. A neighbour is tried once for
+ * each match index of the target. After that, the leader sends the snapshot itself.
  */
 
-/** The leader asks a neighbour of `to` to send it a snapshot. False where it has to do so itself. */
+/** Asks a neighbour of `to` to send it a snapshot. Returns false if the leader must send the snapshot itself. */
 export function delegateSnapshot(r: Raft, to: PeerId, pr: Progress): boolean {
   const { relay } = r.settings;
   if (relay === null || relay.snapshotFrom === 'leader') return false;
-  // Who asks for a snapshot distrusts its data, and wants the leader's.
+  // A peer that requested a snapshot distrusts its own data, so it gets the leader's.
   if (pr.requestedSnapshot !== 0 || pr.relay?.askedAt === pr.match) return false;
   const source = sourceOf(r, to, pr, relay.snapshotFrom);
   if (source === NONE) return false;
@@ -46,13 +46,13 @@ function sourceOf(r: Raft, to: PeerId, { zone }: Progress, from: SnapshotSource)
   return near.reduce((best, id) => (best === NONE || matchOf(id) > matchOf(best) ? id : best), NONE);
 }
 
-/** A leader asks this peer for a snapshot to another, which may have to be made first. */
+/** Queues the leader's request to send another peer a snapshot, which may have to be created first. */
 export function owesSnapshot(r: Raft, request: Message): void {
   r.snapshotsOwed = [...r.snapshotsOwed, request];
   sendOwedSnapshots(r);
 }
 
-/** Sends what is owed and can be had by now. What was asked for in an older term is owed no more. */
+/** Sends the requested snapshots that are available now, or rejects those that would not help. Requests of older terms are dropped. */
 export function sendOwedSnapshots(r: Raft): void {
   const { snapshotsOwed } = r;
   if (snapshotsOwed.length === 0) return;
@@ -75,7 +75,7 @@ export function sendOwedSnapshots(r: Raft): void {
   }
 }
 
-/** The leader's log goes on from there, and the target is a member by then. */
+/** True if the leader's log continues from the snapshot, and the snapshot's membership includes the target. */
 function serves({ index, confState }: Snapshot, least: number, target: PeerId): boolean {
   return index >= least && isMember(confState, target);
 }
@@ -84,7 +84,9 @@ function isMember({ voters, learners, votersOutgoing }: ConfState, id: PeerId): 
   return voters.includes(id) || learners.includes(id) || votersOutgoing.includes(id);
 }
 
-/** The neighbour could not: the leader sends the snapshot itself. */
+/**
+ * Handles a neighbour's refusal to send a snapshot. Returns the target that the leader must now serve, or `NONE` if the refusal is stale.
+ */
 export function onSnapshotRefused(r: Raft, m: Message): PeerId {
   const target = m.responses[0]?.to ?? NONE;
   const pr = r.trk.get(target);
@@ -93,7 +95,7 @@ export function onSnapshotRefused(r: Raft, m: Message): PeerId {
   return target;
 }
 
-/** A snapshot on its way is given up: the search for where the logs agree begins anew. */
+/** Abandons the snapshot in flight, and returns the follower to the probe state. */
 export function forgetSnapshot(pr: Progress): void {
   pr.pendingSnapshot = 0;
   pr.becomeProbe();

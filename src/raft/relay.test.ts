@@ -1,4 +1,4 @@
-/** Entries that travel by agents: the same logs in the end, and nobody who speaks for a leader of yesterday. */
+/** Tests follower replication: all logs end up equal, and no agent forwards entries for a deposed leader. */
 import { describe, expect, it } from 'vitest';
 import { Rng } from '../base/rng.ts';
 import type { RuleId } from './config.ts';
@@ -15,7 +15,7 @@ const RELAY: RelaySettings = {
   snapshotFrom: 'leader',
 };
 
-/** Of peers 1 to 6. */
+/** The zones of peers 1 to 6. */
 const ZONES = [1, 1, 2, 2, 2, 3];
 
 function clusterOf(relay: RelaySettings | null, off: readonly RuleId[] = []): TestCluster {
@@ -124,7 +124,7 @@ describe('a follow-up', () => {
 });
 
 describe('relay-term', () => {
-  /** Whom peer 4 follows after its agent was done with reading for a leader that was replaced meanwhile. */
+  /** Returns the leader that peer 4 follows after its agent finishes a disk read for a leader that was replaced meanwhile. */
   function leadAfterLateRead(off: readonly RuleId[]): number {
     const cluster = clusterOf({ ...RELAY, mode: 'forward' }, off);
     cluster.lose = (m) => m.to === 4;
@@ -138,7 +138,7 @@ describe('relay-term', () => {
     cluster.settle();
     const reads = cluster.node(3).takeLogFetches();
     expect(reads.map(({ to }) => to)).toEqual([4]);
-    // The old leader hears of nothing. What goes out in its name may still come from others.
+    // The old leader receives nothing. Agents may still send messages on its behalf.
     cluster.lose = (m) => m.to === 1;
     for (const id of [2, 3, 4, 5, 6]) cluster.node(id).forgetLeader();
     expect(cluster.elect(6).role).toBe('leader');

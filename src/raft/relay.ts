@@ -5,69 +5,66 @@ import type { Progress, RelayProgress } from './progress.ts';
 import { NONE, type Message, type PeerId } from './types.ts';
 
 /**
- * Follower replication: a leader sends its entries once to each other zone, and the peer that gets them there passes
- * them on. Proposed for TiKV and never shipped (tikv/rfcs#98, tikv/raft-rs#485).
+ * Follower replication: a leader sends its entries once to each remote zone, where one peer, the agent, forwards them to the others. This
+ * was proposed for TiKV and never shipped (tikv/rfcs#98, tikv/raft-rs#485).
  *
  *     leader ── MsgBroadcast {entries, heads} ──▶ agent ── MsgApp, in the leader's name ──▶ targets
  *       ▲                                           │                                         │
  *       └───────────────────────── MsgAppResp, each for itself ───────────────────────────────┘
  *
- * A head is an append to one target without its entries. The leader keeps the progress of everybody, as if it had sent
- * the entries itself. What an agent fails to pass on is found missing like any lost append. This file is the leader's
- * side, `relay-agent.ts` the agent's; `relay-snapshots.ts` is about snapshots.
+ * A head is an append to one target without its entries. The leader tracks every peer's progress as if it had sent the entries itself, so
+ * it detects entries that an agent failed to forward like any lost append. This file is the leader's side, `relay-agent.ts` is the agent's,
+ * and `relay-snapshots.ts` covers snapshots.
  */
 
 /**
- * How the others of a zone get what one of them has. `broadcast`: it comes with their names, and the place in the log that
- * each continues from (raft-rs#485). `ranges`: with names and ranges of indexes alone, so that an agent can vouch for nobody
- * while it cannot take the entries itself (rfcs#98). `forward`: as `broadcast`, and what a single peer lacks a neighbour that
- * has it is asked to send. `pull`: each is told who has it, and asks there.
+ * How an agent's entries reach the other peers of its zone.
+ * - `broadcast`: the leader's message lists the targets, each with its previous index and term (raft-rs#485).
+ * - `ranges`: it lists targets and index ranges without terms, so an agent that rejects the entries can serve no target (rfcs#98).
+ * - `forward`: like `broadcast`, and a neighbour is also asked to catch up a single lagging peer.
+ * - `pull`: the leader tells each target which peer has the entries, and the target requests them there.
  */
 export type RelayMode = 'broadcast' | 'ranges' | 'forward' | 'pull';
 
 /**
- * Which peer of a zone relays; equals go to the smaller id. `sticky`: whoever did last, as long as it may, then the most
- * advanced.
+ * How a zone's agent is chosen. Ties go to the smaller id. `sticky` keeps the last agent while it is eligible, then acts like `max-match`.
  */
 export type AgentPolicy = 'first' | 'max-match' | 'min-match' | 'random' | 'sticky';
 
-/**
- * Who sends a snapshot to a peer of another zone: the leader, the `agent` of that zone, or the `nearest` peer that could,
- * which may be a learner.
- */
+/** The sender of snapshots to a remote zone: the leader, that zone's `agent`, or its most up-to-date peer (`nearest`), even a learner. */
 export type SnapshotSource = 'leader' | 'agent' | 'nearest';
 
-/** How a group replicates across zones. */
+/** The settings of follower replication across zones. */
 export interface RelaySettings {
-  /** How the others of a zone get what one has. */
+  /** How an agent's entries reach the other peers of its zone. */
   readonly mode: RelayMode;
-  /** Which peer of a zone is the agent. */
+  /** The policy that chooses each zone's agent. */
   readonly agent: AgentPolicy;
-  /** Whether an agent passes entries on at once, or when they are on its own disk (as raft-rs orders messages). */
+  /** When an agent forwards entries: at once (`append`), or after they are on its own disk (`fsync`), as raft-rs orders messages. */
   readonly after: 'append' | 'fsync';
-  /** What the targets get when the agent could not take the entries: an append without any, or nothing. */
+  /** What an agent sends its targets after it has rejected the entries itself: an empty append, or nothing. */
   readonly onReject: 'empty-append' | 'abort';
-  /** A target that missed what its agent had for it: it is given the next entries so `again`, or `direct`ly for a while. */
+  /** How a target is served after it missed forwarded entries: through an agent `again`, or `direct`ly until the next quorum check. */
   readonly afterMiss: 'again' | 'direct';
-  /** Who sends snapshots to other zones. */
+  /** The sender of snapshots to remote zones. */
   readonly snapshotFrom: SnapshotSource;
 }
 
-/** Why a leader sends a peer its entries itself. */
+/** The reason that a leader sends entries to a peer directly instead of through an agent. */
 export type DirectReason =
   | 'own-zone'
   | 'zone-unknown'
   | 'probing'
   | 'snapshot'
   | 'window-full'
-  /** What an agent had for it did not arrive. The next quorum check forgets that. */
+  /** The peer missed entries that its agent was to forward. The next quorum check clears this. */
   | 'missed'
-  /** Nobody else in its zone gets the same entries. */
+  /** No other peer in the same zone gets the same entries. */
   | 'alone'
-  /** No voter of its zone has been heard from lately. */
+  /** No voter in the peer's zone was recently active. */
   | 'no-agent';
 
-/** Why the next entries reach `id` from the leader directly; null where they travel by an agent, or to one. */
+/** Returns why the leader will send the next entries to `id` directly, or null if `id` is an agent or is served by one. */
 export function whyDirect(r: Raft, id: PeerId): DirectReason | null {
   const pr = r.trk.get(id);
   const reason = whyNotShared(r, pr);
@@ -83,7 +80,7 @@ export function whyDirect(r: Raft, id: PeerId): DirectReason | null {
   return agents === 0 ? 'no-agent' : null;
 }
 
-/** What keeps a peer from sharing a message with others of its zone. */
+/** Returns why a peer cannot share a broadcast with the other peers of its zone, or null if it can. */
 function whyNotShared(r: Raft, pr: Progress | undefined): DirectReason | null {
   const own = r.trk.get(r.id)?.zone ?? 0;
   if (pr === undefined || own === 0 || pr.zone === 0) return 'zone-unknown';
@@ -94,12 +91,15 @@ function whyNotShared(r: Raft, pr: Progress | undefined): DirectReason | null {
   return pr.paused ? 'window-full' : null;
 }
 
-/** Learners are served by others and never serve. Right after a quorum check nobody counts as heard yet. */
+/** True if the peer may act as an agent: it is a voter and was recently active. */
 function mayRelay(pr: Progress): boolean {
   return !pr.isLearner && isHeard(pr);
 }
 
-/** It answers: at the latest before the last quorum check. */
+/**
+ * True if the peer has responded in this quorum-check interval or the previous one. Each check clears `recentActive`, so that is not
+ * enough.
+ */
 export function isHeard(pr: Progress): boolean {
   return pr.recentActive || pr.relay?.heardBefore === true;
 }
@@ -109,24 +109,24 @@ const NOTHING_YET: RelayProgress = {
   ...{ sentAtBeat: 0, sentAtTick: 0, overdue: 0, followedUp: -1 },
 };
 
-/** Adds to what is known of a peer where agents relay. */
+/** Updates a peer's follower-replication state with the given fields. */
 export function note(pr: Progress, news: Partial<RelayProgress>): void {
   pr.relay = { ...(pr.relay ?? NOTHING_YET), ...news };
 }
 
-/** A quorum check: whoever was heard before it may still relay, and what was missed before it is forgotten. */
+/** At a quorum check, remembers whether the peer was active, so that it can remain an agent, and clears `missed`. */
 export function noteCheck(pr: Progress): void {
   note(pr, { heardBefore: pr.recentActive, missed: false });
 }
 
-/** A heartbeat that serves no read leaves: its answer is followed up for what was sent by now. */
+/** Records the last index sent before a heartbeat without a read context. The heartbeat's response triggers a check for that index. */
 export function noteBeat(pr: Progress): void {
   note(pr, { sentAtBeat: pr.next - 1 });
 }
 
 /**
- * A leader's tick: what was sent by the tick before is overdue. An agent that relays after its fsync may need longer than any round
- * trip, so only this clock tells its delay from a loss. The leader then asks at once, without waiting for a heartbeat.
+ * On a leader's tick, marks the entries sent before the previous tick as overdue. An agent that forwards after its fsync can take longer
+ * than any round trip, so only this timer distinguishes delay from loss. In that mode the leader checks at once, without a heartbeat.
  */
 export function tickTargets(r: Raft, settings: RelaySettings): void {
   for (const pr of r.trk.progress) {
@@ -137,7 +137,7 @@ export function tickTargets(r: Raft, settings: RelaySettings): void {
   }
 }
 
-/** Of the appends queued from position `from` on, those to one other zone become one message to an agent there. */
+/** Merges the appends to each remote zone into one message to an agent there. Only messages queued from position `from` on are merged. */
 export function mergeByZone(r: Raft, from: number, settings: RelaySettings): void {
   const { msgs } = r;
   if (msgs === null || msgs.length - from < 2) return;
@@ -155,7 +155,7 @@ export function mergeByZone(r: Raft, from: number, settings: RelaySettings): voi
     if (carrier === undefined) continue;
     if (settings.agent === 'sticky') keepAgent(r, zone, agent);
     const end = endOf(carrier);
-    // Who would get more than the agent does is served directly.
+    // A peer whose append ends after the agent's is served directly.
     const targets = group.filter((m) => m !== carrier && endOf(m) <= end);
     if (targets.length === 0) continue;
     for (const { to } of targets) note(r.trk.get(to) as Progress, { agent: carrier.to });
@@ -173,14 +173,14 @@ export function mergeByZone(r: Raft, from: number, settings: RelaySettings): voi
   }
 }
 
-/** The appends from position `from` on that an agent could carry, by zone. Every receiver loses the agent that it had. */
+/** Groups by zone the appends from position `from` on that an agent could forward. Also clears each receiver's agent. */
 function appendsByZone(r: Raft, msgs: readonly Message[], from: number, own: number): Map<number, Message[]> {
   const zones = new Map<number, Message[]>();
   for (let i = from; i < msgs.length; i++) {
     const m = msgs[i] as Message;
     const pr = r.trk.get(m.to) as Progress;
     note(pr, { agent: 0 });
-    // A probe asks for an answer, and an empty append costs nothing to speak of.
+    // A probe needs a prompt response, and an empty append is tiny, so both are sent directly.
     if (m.type !== 'MsgApp' || m.entries.length === 0 || pr.state !== 'replicate') continue;
     if (pr.relay?.missed === true) continue;
     if (pr.zone === 0 || pr.zone === own) continue;
@@ -191,7 +191,7 @@ function appendsByZone(r: Raft, msgs: readonly Message[], from: number, own: num
   return zones;
 }
 
-/** Appends to one peer that was behind, queued from position `from` on: a neighbour that has the entries is asked to send them. */
+/** Replaces the appends to the lagging peer `id`, queued from position `from` on, with requests to a neighbour that has the entries. */
 export function shareCatchUp(r: Raft, from: number, id: PeerId): void {
   const { msgs, trk } = r;
   const pr = trk.get(id);
@@ -208,7 +208,7 @@ export function shareCatchUp(r: Raft, from: number, id: PeerId): void {
   }
 }
 
-/** The first other peer in the zone of `pr` that may relay and will have the entries up to `end`; NONE without one. */
+/** Returns the first eligible agent in the zone of `pr`, other than `pr`, that will have the entries up to `end`, or `NONE`. */
 function neighbourWith(r: Raft, pr: Progress, end: number): PeerId {
   for (const other of r.trk.progress)
     if (other.id !== pr.id && other.zone === pr.zone && mayRelay(other) && willHave(other, end))
@@ -216,19 +216,19 @@ function neighbourWith(r: Raft, pr: Progress, end: number): PeerId {
   return NONE;
 }
 
-/** Its entries come by another peer. */
+/** True if the peer's last entries were sent through an agent. */
 function hasAgent(pr: Progress): boolean {
   return pr.relay !== null && pr.relay.agent !== 0;
 }
 
-/** What was sent to a peer on the same connection arrives there before what is sent now. */
+/** True if the peer will have `index` when a message sent now arrives. Connections are ordered, so a direct append in flight counts. */
 function willHave(pr: Progress, index: number): boolean {
   return pr.match >= index || (pr.state === 'replicate' && !hasAgent(pr) && pr.next > index);
 }
 
 /**
- * A broadcast without entries: whoever has the log up to the last entry of `append` shall send them from there. `holder`:
- * the receiver is the target and is to ask that one.
+ * Builds a `MsgBroadcast` without entries, which asks a peer to send the entries of `append` from its own log. If `holder` is set, the
+ * receiver is the target, and passes the request to `holder`.
  */
 function requestOf(r: Raft, append: Message, to: PeerId, holder: PeerId): Message {
   const m = r.draft('MsgBroadcast', to);
@@ -241,7 +241,7 @@ function requestOf(r: Raft, append: Message, to: PeerId, holder: PeerId): Messag
   return m;
 }
 
-/** Of `ids` in one zone, the one that is to pass on; 0 where nobody may. */
+/** Chooses the agent among the peers `ids` of one zone. Returns `NONE` if none is eligible. */
 export function chooseAgent(r: Raft, ids: readonly PeerId[], zone: number, policy: AgentPolicy): PeerId {
   const of = (id: PeerId): Progress => r.trk.get(id) as Progress;
   const candidates = ids.filter((id) => mayRelay(of(id)));
@@ -249,7 +249,7 @@ export function chooseAgent(r: Raft, ids: readonly PeerId[], zone: number, polic
   if (first === undefined) return NONE;
   if (policy === 'first') return first;
   if (policy === 'random') {
-    // From the state and not from the peer's stream of chance, which decides election timeouts.
+    // Hash the state instead of drawing from the peer's random stream, so that election timeouts are not affected.
     const mixed = Math.imul(r.log.lastIndex ^ (zone << 16), 0x9e3779b1) ^ r.term;
     return candidates[((mixed ^ (mixed >>> 15)) >>> 0) % candidates.length] as PeerId;
   }
@@ -261,7 +261,7 @@ export function chooseAgent(r: Raft, ids: readonly PeerId[], zone: number, polic
   return candidates.reduce((best, id) => (sign * (of(id).match - of(best).match) > 0 ? id : best));
 }
 
-/** `agent` serves its zone from now on, and nobody else there. */
+/** Marks `agent` as the only current agent of its zone. */
 function keepAgent(r: Raft, zone: number, agent: PeerId): void {
   for (const pr of r.trk.progress) {
     const serves = pr.id === agent;
@@ -286,9 +286,9 @@ function broadcastOf(r: Raft, carrier: Message, targets: readonly Message[], mod
 }
 
 /**
- * A target answered the heartbeat with `context`. An append that asks for entries still under way would overtake them and be refused.
- * An agent that relays at once has had a round trip for what was sent before that heartbeat. Heartbeats for reads overlap, so their
- * answers prove no such thing. True when that is all there is to ask.
+ * Handles a target's response to the heartbeat with `context`, by checking for entries that should have arrived. A check for entries still
+ * in flight would overtake them and be rejected. An agent that forwards at once has had a round trip for everything sent before that
+ * heartbeat. Read heartbeats overlap, so their responses do not prove this. Returns false if the target needs a normal append.
  */
 export function askTarget(r: Raft, pr: Progress, context: string): boolean {
   if (pr.relay === null) return false;
@@ -296,7 +296,9 @@ export function askTarget(r: Raft, pr: Progress, context: string): boolean {
   return followUp(r, pr, hadTime ? pr.relay.sentAtBeat : pr.relay.overdue);
 }
 
-/** Asks a target for `index` with an empty append, unless it has acknowledged that. False when it must be served like any follower. */
+/**
+ * Checks with an empty append that a target has `index`, unless it has acknowledged it. Returns false if the target needs a normal append.
+ */
 function followUp(r: Raft, pr: Progress, index: number): boolean {
   if (!hasAgent(pr) || pr.state !== 'replicate') return false;
   if (pr.match >= index) return true;
@@ -312,13 +314,13 @@ function followUp(r: Raft, pr: Progress, index: number): boolean {
   return true;
 }
 
-/** A target refused the append after `index`: if that was a follow-up, it lacks what an agent had for it. */
+/** Handles a target's rejection of the append after `index`. If that append was the leader's check, the target missed forwarded entries. */
 export function noticeMiss(r: Raft, pr: Progress, index: number): void {
   if (!hasAgent(pr) || index !== pr.relay?.followedUp) return;
   note(pr, { agent: 0, missed: r.settings.relay?.afterMiss === 'direct' });
 }
 
-/** The targets of an agent that cannot be reached: what it was given for them last may have got lost with it. */
+/** Returns the targets of an unreachable agent that have unacknowledged entries or a snapshot, which may have been lost with the agent. */
 export function orphansOf(r: Raft, agent: PeerId): PeerId[] {
   const orphans: PeerId[] = [];
   for (const pr of r.trk.progress) {

@@ -49,8 +49,8 @@ function sendEntries(r: Raft, to: PeerId, pr: Progress, prevTerm: number, entrie
 }
 
 /**
- * Adds to the append that already waits to leave for `to`, if `entries` from `next` on continue it (raft-rs
- * `batch_append`). Messages are shared with clones, so it is replaced, not changed.
+ * Adds `entries`, which start at `next`, to an unsent append to `to` if they are contiguous (raft-rs `batch_append`). Returns true if it
+ * did. Messages are shared with clones, so the append is replaced, not mutated.
  */
 function joinQueued(r: Raft, to: PeerId, next: number, entries: readonly Entry[]): boolean {
   const { msgs } = r;
@@ -81,7 +81,7 @@ function queueAppend(r: Raft, to: PeerId, pr: Progress, prevTerm: number, entrie
   r.leave(m);
 }
 
-/** Whether the next entries are cold: then a fetch is asked for and the follower waits for it. */
+/** If the follower's next entries are cold, requests a fetch, pauses the follower and returns true. */
 function wantsFetch(r: Raft, to: PeerId, pr: Progress): boolean {
   if (pr.next >= r.log.unstable.offset || !r.log.storage.isCold(pr.next)) return false;
   pr.fetching = true;
@@ -94,7 +94,7 @@ function wantsFetch(r: Raft, to: PeerId, pr: Progress): boolean {
   return true;
 }
 
-/** Cold entries arrived (null: the fetch failed). What still fits the follower's progress is sent (raft-rs). */
+/** Sends fetched cold entries if they still match the follower's progress, or else a new append (raft-rs). Null means the fetch failed. */
 export function onEntriesFetched(r: Raft, to: PeerId, entries: readonly Entry[] | null): void {
   const pr = r.trk.get(to);
   if (r.role !== 'leader' || pr === undefined || !pr.fetching) return;
@@ -140,7 +140,7 @@ function maybeSendSnapshot(r: Raft, to: PeerId, pr: Progress): boolean {
   return true;
 }
 
-/** An append to every other member, ascending. */
+/** Sends an append to every other member, in order of id. */
 export function broadcastAppend(r: Raft): void {
   const queued = r.msgs === null ? 0 : r.msgs.length;
   for (const { id } of r.trk.progress) if (id !== r.id) maybeSendAppend(r, id, true);
@@ -149,8 +149,8 @@ export function broadcastAppend(r: Raft): void {
 }
 
 /**
- * A heartbeat to every other member. Its commit index is capped at what the follower is known to hold: it may not
- * have, or even may have lost to a conflict, anything above.
+ * Sends a heartbeat to every other member. Its commit index is capped at the follower's match index, because the follower's later entries
+ * may be missing or conflicting.
  */
 export function broadcastHeartbeat(r: Raft): void {
   const context = r.readOnly?.heartbeatContext() ?? '';
@@ -187,16 +187,16 @@ export function maybeCommit(r: Raft): boolean {
 }
 
 /**
- * Tells the followers of a new commit index, so that they can apply. With `skipBcastCommit` (raft-rs) the next append or heartbeat
- * carries it instead, which saves a round of messages. A pending membership change is always announced at once.
+ * Sends the followers the new commit index, so that they can apply. With `skipBcastCommit` (raft-rs) the next append or heartbeat carries
+ * it instead, which saves a round of messages. A pending membership change is always announced at once.
  */
 export function broadcastCommit(r: Raft): void {
   if (!r.skipBcastCommit || r.pendingConfIndex > r.log.applied) broadcastAppend(r);
 }
 
 /**
- * The leader appends proposals to its own log, stamping term and index. Its own acknowledgement takes the same way
- * as everybody's: it counts once it is durable. False if the quota of uncommitted bytes refuses them.
+ * Appends proposals to the leader's log, with their term and index. Like a follower's, the leader's own acknowledgement counts only once
+ * the entries are durable. Returns false if they exceed the quota of uncommitted bytes.
  */
 export function appendProposals(r: Raft, proposals: readonly Entry[]): boolean {
   if (!reserveUncommitted(r, proposals)) return false;
@@ -215,8 +215,8 @@ export function appendProposals(r: Raft, proposals: readonly Entry[]): boolean {
 }
 
 /**
- * Takes `proposals` from the quota. Refused only when the quota is already in use and they do not fit: one large
- * proposal always gets through, and so do empty ones (new leader, leaving a joint configuration).
+ * Charges `proposals` to the quota of uncommitted bytes. Returns false only if the quota is partly used and they do not fit. So one large
+ * proposal is always accepted, and so are empty ones (a new leader's entry, or leaving a joint configuration).
  */
 function reserveUncommitted(r: Raft, proposals: readonly Entry[]): boolean {
   const bytes = payloadsSize(proposals);
@@ -232,13 +232,13 @@ function reserveUncommitted(r: Raft, proposals: readonly Entry[]): boolean {
   return true;
 }
 
-/** Gives applied entries back to the quota; those of earlier terms were never taken from it. */
+/** Releases the quota of applied entries. It stops at 0, because entries of earlier terms were never charged. */
 export function releaseUncommitted(r: Raft, entries: readonly Entry[]): void {
   if (r.uncommittedSize === 0) return;
   r.uncommittedSize = Math.max(0, r.uncommittedSize - payloadsSize(entries));
 }
 
-/** Encoded bytes of entries being acknowledged as applied; nothing is counted where there is no limit. */
+/** Returns the encoded bytes that `entries` count towards the apply limit, or 0 if there is no limit. */
 export function appliedSize(r: Raft, entries: readonly Entry[]): number {
   return r.settings.maxCommittedSizePerReady === Infinity ? 0 : entriesSize(entries);
 }

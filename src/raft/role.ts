@@ -7,7 +7,7 @@ const NAMES: Readonly<Record<Role, string>> = {
   leader: 'StateLeader',
 };
 
-/** A role as the reference's log lines and scripts name it: `StateFollower` and so on. */
+/** Returns a role's name in the log lines and scripts of etcd-io/raft, such as `StateFollower`. */
 export function roleName(role: Role): string {
   return NAMES[role];
 }

@@ -1,4 +1,4 @@
-/** What a rule is for, shown by a short story in which it is switched off. */
+/** Shows the purpose of each rule with a short history in which it is switched off. */
 import { describe, expect, it } from 'vitest';
 import type { RuleId } from './config.ts';
 import { makeEntry } from './entry.ts';
@@ -10,7 +10,7 @@ function off(...rules: RuleId[]): TestOptions {
   return { rules: { off: rules } };
 }
 
-/** A vote request that is refused still tells the term. */
+/** Makes a peer learn of a term through a vote request, which works even if the request is rejected. */
 function hearOfTerm(cluster: TestCluster, id: number, term: number): void {
   cluster.node(id).step(makeMessage('MsgVote', id === 3 ? 4 : 3, id, { term, index: 1, logTerm: 1 }));
   cluster.settle();

@@ -6,8 +6,8 @@ import { acceptHardState } from './ready.ts';
 import { NONE } from './types.ts';
 
 /**
- * Starts or restarts a peer as a follower without a leader. Term, vote, log and membership come from its storage, the applied
- * index from its owner. Asserts that they fit together.
+ * Starts or restarts a peer as a follower without a leader. Term, vote, log and membership come from its storage, the applied index from
+ * the application. Asserts that they are consistent.
  */
 export function startRaft(raft: Raft, applied: number): void {
   const { log, sink } = raft;
@@ -21,7 +21,7 @@ export function startRaft(raft: Raft, applied: number): void {
   }
   if (applied > 0) log.appliedTo(applied, 0);
   raft.becomeFollower(raft.term, NONE);
-  // It came from storage, so the first Ready need not ask for it to be written.
+  // The hard state came from storage, so the first Ready need not persist it.
   acceptHardState(raft);
   sink?.(
     'info',

@@ -4,91 +4,91 @@ import type { ProgressState } from './progress.ts';
 import { whyDirect, type DirectReason } from './relay.ts';
 import type { PeerId, Role } from './types.ts';
 
-/** What a leader knows of one member, as plain data. */
+/** The leader's replication progress for one member, as plain data. */
 export interface ProgressStatus {
-  /** The member. */
+  /** The member's id. */
   readonly id: PeerId;
-  /** Highest index known to be durable there. */
+  /** The highest index known to be durable on the member. */
   readonly match: number;
   /** Index of the next entry to send. */
   readonly next: number;
-  /** How it is treated, see {@link ProgressState}. */
+  /** The state of replication to the member; see {@link ProgressState}. */
   readonly state: ProgressState;
-  /** Appends on their way. */
+  /** The number of appends in flight. */
   readonly inflight: number;
-  /** Payload bytes on their way. */
+  /** The payload bytes in flight. */
   readonly inflightBytes: number;
-  /** Nothing is sent until something is heard. */
+  /** True if appends to the member are paused. */
   readonly paused: boolean;
-  /** Heard from since the last quorum check. */
+  /** True if the member has responded since the last quorum check. */
   readonly recentActive: boolean;
-  /** Does not vote. */
+  /** True if the member is a learner, which does not vote. */
   readonly isLearner: boolean;
-  /** Index of the snapshot on its way, 0 for none. */
+  /** The index of the snapshot in flight, or 0. */
   readonly pendingSnapshot: number;
-  /** Its zone, 0 for unknown. */
+  /** The member's zone, or 0 if unknown. */
   readonly zone: number;
-  /** The peer that passes the leader's entries on to it; 0 when the leader sends them itself. */
+  /** The peer that forwards the leader's entries to the member, or 0 if the leader sends them directly. */
   readonly agent: number;
-  /** Why it does; null where entries travel by agents and this peer gets them so, or is one. Null where none relay. */
+  /** Why the leader sends to the member directly. Null if the member is an agent or is served by one, or if follower replication is off. */
   readonly direct: DirectReason | null;
-  /** Highest commit index it told of; 0 unless `responsesCarryCommit`. */
+  /** The highest commit index that the member has reported; 0 unless `responsesCarryCommit`. */
   readonly committed: number;
 }
 
-/** One peer's answer to an election. */
+/** One peer's vote in an election. */
 export interface VoteStatus {
-  /** Who voted. */
+  /** The voter's id. */
   readonly id: PeerId;
-  /** For or against. */
+  /** True if the vote was granted, false if it was rejected. */
   readonly granted: boolean;
 }
 
-/** Everything worth showing of one peer, as plain data (allocates: not for hot paths). */
+/** One peer's status, as plain data. Building it allocates, so avoid it on hot paths. */
 export interface Status {
-  /** This peer. */
+  /** The peer's id. */
   readonly id: PeerId;
-  /** What it is in its term. */
+  /** The peer's current role. */
   readonly role: Role;
-  /** Its term. */
+  /** The peer's current term. */
   readonly term: number;
-  /** Whom it voted for in this term, 0 for nobody. */
+  /** The candidate that the peer voted for in this term, or 0. */
   readonly vote: PeerId;
-  /** Whom it follows, 0 for nobody. */
+  /** The leader that the peer knows of, or 0. */
   readonly lead: PeerId;
   /** Highest index known to be committed. */
   readonly commit: number;
   /** Highest index applied. */
   readonly applied: number;
-  /** Highest index handed out to be applied. */
+  /** The highest index that was passed to the application to apply. */
   readonly applying: number;
   /** First index of the log that is not compacted away. */
   readonly firstIndex: number;
   /** Last index of the log, durable or not. */
   readonly lastIndex: number;
-  /** To whom it is handing leadership over, 0 for nobody. */
+  /** The target of the leader transfer in progress, or 0. */
   readonly leadTransferee: PeerId;
   /** The newest membership change is at or below this index. */
   readonly pendingConfIndex: number;
   /** Payload bytes proposed in this term and not applied. */
   readonly uncommittedSize: number;
-  /** Reads that are not answered yet. */
+  /** The number of reads that are not answered yet. */
   readonly pendingReads: number;
-  /** Only on a leader, ascending by id; else empty. */
+  /** Each member's progress, in order of id. Empty unless the peer is the leader. */
   readonly progress: readonly ProgressStatus[];
   /** Votes of the running election, in order of arrival. */
   readonly votes: readonly VoteStatus[];
-  /** The membership in force. */
+  /** The current membership configuration. */
   readonly config: MemberConfig;
-  /** Ticks since the leader was heard (leader: since the last quorum check). */
+  /** On a follower, ticks since the leader's last message. On a leader, ticks since the last quorum check. */
   readonly electionElapsed: number;
   /** Ticks since the last heartbeat. */
   readonly heartbeatElapsed: number;
-  /** Ticks without a leader after which it campaigns. */
+  /** The ticks without a leader's message after which the peer campaigns. */
   readonly randomizedElectionTimeout: number;
 }
 
-/** Takes a picture of `r`. */
+/** Returns the current status of `r`. */
 export function statusOf(r: Raft): Status {
   const progress: ProgressStatus[] = [];
   if (r.role === 'leader') {

@@ -8,7 +8,7 @@ import { appliedSize, releaseUncommitted } from './replication.ts';
 import { roleName } from './role.ts';
 import { NONE, type Entry, type Message, type Snapshot, type StepResult } from './types.ts';
 
-/** Takes one message: first what its term means, then what its type means for our role. */
+/** Handles one message: first compares its term with the peer's, then dispatches on its type and the peer's role. */
 export function step(r: Raft, m: Message): StepResult {
   if (m.term > r.term) {
     if (!onHigherTerm(r, m)) return 'ok';
@@ -42,12 +42,12 @@ export function step(r: Raft, m: Message): StepResult {
   }
 }
 
-/** True if the message is still to be handled. */
+/** Handles a message with a higher term, usually by becoming a follower. Returns false if the message is to be ignored. */
 function onHigherTerm(r: Raft, m: Message): boolean {
   const { type } = m;
   if (type === 'MsgVote' || type === 'MsgPreVote') {
     if (ignoresCandidate(r, m)) {
-      // Do not help to disturb a live leader (thesis §4.2.3).
+      // Ignore the candidate, so that it cannot disrupt a live leader (thesis §4.2.3).
       r.sink?.(
         'info',
         `${hex(r.id)} [logterm: ${r.log.lastTerm()}, index: ${r.log.lastIndex}, vote: ${hex(r.vote)}] ignored ${type} from ` +
@@ -58,7 +58,7 @@ function onHigherTerm(r: Raft, m: Message): boolean {
     }
     if (type === 'MsgPreVote') return true;
   } else if (type === 'MsgPreVoteResp' && !m.reject) {
-    // The term of a pre-vote is only what would come; we enter it when we have won.
+    // A granted pre-vote carries a future term. This peer enters it only after winning the pre-vote.
     return true;
   }
   r.sink?.(
@@ -77,13 +77,14 @@ function onLowerTerm(r: Raft, m: Message): void {
     case 'MsgApp':
     case 'MsgBroadcast':
       if (r.settings.checkQuorum || r.settings.preVote) {
-        // A leader of an old term ignores our votes and we ignore its appends: tell it the term, or we are stuck.
+        // The stale leader ignores this peer's vote requests, and this peer ignores its appends. Send it the higher term to end the
+        // deadlock.
         r.send(r.draft('MsgAppResp', m.from));
         return;
       }
       break;
     case 'MsgPreVote': {
-      // Refuse with our term, so that a pre-candidate that fell behind catches up.
+      // Reject with the current term, so that a pre-candidate with a stale term catches up.
       const log = r.log;
       r.sink?.(
         'info',
@@ -107,8 +108,9 @@ function onLowerTerm(r: Raft, m: Message): void {
 }
 
 /**
- * Storage has written everything up to (`index`, `logTerm`), index 0 for no entries, and perhaps a snapshot; it was told
- * to in `term`. After a change of term the entries may have been overwritten by another leader; a snapshot stays true.
+ * Records that storage has persisted the log up to (`index`, `logTerm`), and `snapshot` if given. `index` is 0 if there were no entries.
+ * `term` is the term in which the write was issued. After a term change another leader may have overwritten the entries, so only the
+ * snapshot is confirmed.
  */
 export function confirmAppend(
   r: Raft,
@@ -130,7 +132,7 @@ export function confirmAppend(
   if (snapshot !== null) appliedSnapshot(r, snapshot);
 }
 
-/** The state machine has applied these committed entries. */
+/** Records that the state machine has applied these committed entries. */
 export function confirmApplied(r: Raft, entries: readonly Entry[]): void {
   const last = entries.at(-1);
   if (last === undefined) return;
@@ -138,7 +140,7 @@ export function confirmApplied(r: Raft, entries: readonly Entry[]): void {
   releaseUncommitted(r, entries);
 }
 
-/** A candidate or pre-candidate counts votes, unless another peer has already won this term (paper §5.2). */
+/** Handles a message on a candidate or pre-candidate: counts votes, or follows a peer that has already won this term (paper §5.2). */
 function stepCandidate(r: Raft, m: Message): StepResult {
   switch (m.type) {
     case 'MsgProp':

@@ -14,9 +14,9 @@ import {
   type Snapshot,
 } from './types.ts';
 
-/** `termAt` of an index that was compacted away. */
+/** The result of `termAt` for an index that was compacted. */
 export const COMPACTED = -1;
-/** `termAt` of an index that was never written. */
+/** The result of `termAt` for an index that was never written. */
 export const UNAVAILABLE = -2;
 
 const EMPTY_SNAPSHOT: Snapshot = Object.freeze({
@@ -27,12 +27,12 @@ const EMPTY_SNAPSHOT: Snapshot = Object.freeze({
 });
 
 /**
- * A peer's durable state in memory: hard state, the log behind a compacted prefix, and the newest snapshot.
- * The owner (raftstore, script harness) writes it; the core only reads.
+ * A peer's durable state, kept in memory: the hard state, the log after its compacted prefix, and the newest snapshot. The application
+ * (raftstore or script harness) writes it, and the core only reads it.
  *
  *     compacted …                firstIndex … lastIndex
  *     ────────────┬────────────┬─────────────────────────
- *                 └ compactedIndex: entry gone, its term still answers
+ *                 └ compactedIndex: the entry is gone, but its term is kept
  */
 export class MemoryStorage {
   private term = 0;
@@ -40,43 +40,43 @@ export class MemoryStorage {
   private commit = 0;
   private snap: Snapshot = EMPTY_SNAPSHOT;
   private members: ConfState = EMPTY_CONF_STATE;
-  /** Every snapshot sent is made for the purpose, so that it is as new as can be (as a store does it). */
+  /** True if a new snapshot is created for each send, so that it is as recent as possible. A store works this way. */
   snapshotsOnDemand = false;
   private snapFresh = false;
   private snapWanted = false;
   private compactedIndex = 0;
   private compactedTerm = 0;
-  /** The first one has index `compactedIndex + 1`. */
+  /** The entries that are not compacted. The first has index `compactedIndex + 1`. */
   private entries = new RecordList<Entry>();
-  /** Of the last entry. Every append and commit asks for both, and the entry is far away in memory. */
+  /** The last entry's index. It is cached with its term, because every append and commit needs both, and reading the entry is slow. */
   private last = 0;
   private lastTerm = 0;
-  /** Entries below this index take an asynchronous fetch (raft-rs async log fetch); 0 means none. */
+  /** Entries below this index are cold: reading them takes an asynchronous fetch (raft-rs async log fetch). 0 means none. */
   private coldBelow = 0;
 
-  /** First index that is not compacted away. */
+  /** Returns the first index that is not compacted. */
   firstIndex(): number {
     return this.compactedIndex + 1;
   }
 
-  /** Last index; the compacted one where nothing follows it. */
+  /** Returns the last index, or the compacted index if the log is empty. */
   lastIndex(): number {
     return this.last;
   }
 
-  /** Membership to start from: as of the index the state machine has applied. */
+  /** Returns the membership as of the applied index, which a restarted peer starts from. */
   confState(): ConfState {
     return this.members;
   }
 
-  /** To be called when an applied entry has changed the membership, together with making that durable. */
+  /** Persists the membership. Call this when an applied entry has changed it. */
   setConfState(confState: ConfState): void {
     this.members = confState;
   }
 
   /**
-   * The snapshot to send to a peer that lags too far (or asked for one at or above `atLeast`), or null where there is
-   * none right now. With {@link snapshotsOnDemand} a null makes {@link takeSnapshotWanted} answer true.
+   * Returns a snapshot for a peer that lags too far or requested one at or above `atLeast`, or null if none is available now. With {@link
+   * snapshotsOnDemand}, a null result makes {@link takeSnapshotWanted} return true.
    */
   snapshot(atLeast: number): Snapshot | null {
     if (!this.snapshotsOnDemand) return this.snap;
@@ -88,14 +88,14 @@ export class MemoryStorage {
     return null;
   }
 
-  /** Whether the owner is to call {@link createSnapshot} as soon as it can; asks once. */
+  /** True if the application should call {@link createSnapshot} as soon as it can. The call clears the request. */
   takeSnapshotWanted(): boolean {
     const wanted = this.snapWanted;
     this.snapWanted = false;
     return wanted;
   }
 
-  /** The newest snapshot held, whatever it is good for. */
+  /** Returns the newest stored snapshot, even if it is too old to send. */
   newestSnapshot(): Snapshot {
     return this.snap;
   }
@@ -107,12 +107,12 @@ export class MemoryStorage {
     this.commit = commit;
   }
 
-  /** As it was last set. */
+  /** The last hard state that was set. */
   get hardState(): HardState {
     return { term: this.term, vote: this.vote, commit: this.commit };
   }
 
-  /** Term of the entry at `index`, or {@link COMPACTED} or {@link UNAVAILABLE}. */
+  /** Returns the term of the entry at `index`, or {@link COMPACTED} or {@link UNAVAILABLE}. */
   termAt(index: number): number {
     const offset = index - this.compactedIndex;
     if (offset <= 0) return offset === 0 ? this.compactedTerm : COMPACTED;
@@ -121,14 +121,12 @@ export class MemoryStorage {
     return entry === undefined ? UNAVAILABLE : entry.term;
   }
 
-  /** The entry at `index`, or null where compacted or never written. */
+  /** Returns the entry at `index`, or null if it was compacted or never written. */
   entryAt(index: number): Entry | null {
     return index <= this.compactedIndex ? null : (this.entries.at(index - this.compactedIndex - 1) ?? null);
   }
 
-  /**
-   * Entries `[low, high)`, cut to `maxSize` encoded bytes but never to none. The range must be inside the log.
-   */
+  /** Returns the entries `[low, high)`, up to `maxSize` encoded bytes but at least one. The range must be inside the log. */
   slice(low: number, high: number, maxSize: number): Entry[] {
     if (low <= this.compactedIndex) broken(`entries from ${low} are compacted`);
     if (high > this.lastIndex() + 1) broken(`entries up to ${high} are beyond ${this.lastIndex()}`);
@@ -158,7 +156,7 @@ export class MemoryStorage {
     this.lastTerm = (entries.at(-1) as Entry).term;
   }
 
-  /** Forgets entries up to and including `index`; its term still answers. No effect when already compacted. */
+  /** Discards the entries up to and including `index`, but keeps the term at `index`. Does nothing if they are already compacted. */
   compact(index: number): void {
     if (index <= this.compactedIndex) return;
     assert(index <= this.lastIndex(), `compact ${index} is beyond ${this.lastIndex()}`);
@@ -168,7 +166,9 @@ export class MemoryStorage {
     this.compactedIndex = index;
   }
 
-  /** Replaces everything by a snapshot received from the leader. False when it is older than the one held. */
+  /**
+   * Replaces the log and membership with a leader's snapshot. Returns false, and changes nothing, unless it is newer than the stored one.
+   */
   applySnapshot(snapshot: Snapshot): boolean {
     if (this.snap.index >= snapshot.index) return false;
     this.snap = snapshot;
@@ -186,8 +186,8 @@ export class MemoryStorage {
   }
 
   /**
-   * Records a snapshot of the state machine as of `index`, to be sent to peers that lag too far. `term` is that of the entry,
-   * for an owner whose state machine may be ahead of the log.
+   * Records a snapshot of the state machine as of `index`, to be sent to peers that lag too far. `term` is that of the entry, for an
+   * application whose state machine may be ahead of the log.
    */
   createSnapshot(
     index: number,
@@ -202,7 +202,7 @@ export class MemoryStorage {
     return this.snap;
   }
 
-  /** Lets go of what the newest snapshot carries, where nobody needs it any more. */
+  /** Frees the data of the newest snapshot, once no peer needs it. */
   releaseSnapshot(): void {
     this.snapFresh = false;
     if (this.snap.data !== null) this.snap = Object.freeze({ ...this.snap, data: null });
@@ -213,12 +213,12 @@ export class MemoryStorage {
     this.coldBelow = index;
   }
 
-  /** Whether entries from `index` would have to be fetched first. */
+  /** True if reading the entries from `index` on needs an asynchronous fetch. */
   isCold(index: number): boolean {
     return index < this.coldBelow;
   }
 
-  /** A copy that shares entries. */
+  /** Returns a copy that shares the entries. */
   clone(): MemoryStorage {
     const copy = new MemoryStorage();
     copy.setHardState(this.hardState);
@@ -237,7 +237,7 @@ export class MemoryStorage {
   }
 }
 
-/** The end of the longest prefix of `entries[from..to)` within `maxSize` encoded bytes; at least one entry. */
+/** Returns the end of the longest prefix of `entries[from..to)` within `maxSize` encoded bytes; at least one entry. */
 function sizeLimitedEnd(
   entries: { at(place: number): Entry | undefined },
   from: number,
@@ -252,7 +252,7 @@ function sizeLimitedEnd(
   return to;
 }
 
-/** {@link sizeLimitedEnd} as a list; the list itself where everything fits. */
+/** Returns the longest prefix of `entries` within `maxSize` encoded bytes, but at least one entry. Does not copy if all fit. */
 export function limitSize(entries: readonly Entry[], maxSize: number): readonly Entry[] {
   if (maxSize === Infinity || entries.length <= 1) return entries.length === 0 ? SHARED_EMPTY_LIST : entries;
   const end = sizeLimitedEnd(entries, 0, entries.length, maxSize);

@@ -13,7 +13,7 @@ export type TestOptions = Partial<Omit<Config, 'id' | 'rng' | 'storage'>>;
 export class TestCluster {
   readonly nodes: RawNode[] = [];
   readonly reads: ReadState[][] = [];
-  /** Text of what each peer applied. */
+  /** For each peer, the texts of the entries that it has applied. */
   readonly applied: string[][] = [];
   queue: Message[] = [];
   /** Messages for which this is true are lost. */
@@ -48,12 +48,12 @@ export class TestCluster {
     }
   }
 
-  /** Asserts that it exists. */
+  /** Returns the peer with this id, and asserts that it exists. */
   node(id: PeerId): RawNode {
     return must(this.nodes[id - 1], `node ${id}`);
   }
 
-  /** Does what a peer asks for; its messages join the queue. */
+  /** Handles a peer's Readies, and queues its messages. */
   handle(id: PeerId): void {
     const node = this.node(id);
     while (node.hasReady()) {
@@ -72,7 +72,7 @@ export class TestCluster {
     }
   }
 
-  /** Delivers until nothing is under way and nobody has anything to do. */
+  /** Delivers messages until the queue is empty and no peer has work left. */
   settle(): void {
     for (const node of this.nodes) this.handle(node.id);
     for (let m = this.queue.shift(); m !== undefined; m = this.queue.shift()) {
@@ -90,7 +90,7 @@ export class TestCluster {
     return node;
   }
 
-  /** Proposes and settles; gives what came of it. */
+  /** Proposes `text`, settles the cluster, and returns the proposal's result. */
   propose(id: PeerId, text: string): string {
     const result = this.node(id).propose({ bytes: text.length, text });
     this.settle();
@@ -102,17 +102,17 @@ export class TestCluster {
     this.lose = (m) => ids.includes(m.from) !== ids.includes(m.to);
   }
 
-  /** All links work again. */
+  /** Restores all links. */
   heal(): void {
     this.lose = () => false;
   }
 
-  /** `count` ticks for one peer. */
+  /** Ticks one peer `count` times. */
   tick(id: PeerId, count: number): void {
     for (let i = 0; i < count; i++) this.node(id).tick();
   }
 
-  /** `term:text` of each entry of a peer's log. */
+  /** Returns a peer's log as one `term:text` per entry. */
   logOf(id: PeerId): string[] {
     const node = this.node(id);
     const out: string[] = [];

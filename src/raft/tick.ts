@@ -5,13 +5,13 @@ import { tickTargets } from './relay.ts';
 import { broadcastHeartbeat } from './replication.ts';
 import { NONE } from './types.ts';
 
-/** One tick of the abstract clock. */
+/** Advances the peer's logical clock by one tick. */
 export function tick(r: Raft): void {
   if (r.role === 'leader') tickLeader(r);
   else tickFollower(r);
 }
 
-/** Followers and candidates: after the randomized timeout without a leader, campaign. */
+/** Ticks a follower or candidate, which campaigns once its randomized election timeout has elapsed. */
 function tickFollower(r: Raft): void {
   r.electionElapsed++;
   if (r.electionElapsed < r.randomizedElectionTimeout || !r.promotable()) return;
@@ -19,14 +19,14 @@ function tickFollower(r: Raft): void {
   hup(r, campaignKind(r));
 }
 
-/** Leaders: heartbeats, and once per election timeout a look at whether a quorum still answers. */
+/** Ticks a leader, which sends heartbeats and checks once per election timeout that a quorum is still active. */
 function tickLeader(r: Raft): void {
   r.heartbeatElapsed++;
   r.electionElapsed++;
   if (r.electionElapsed >= r.settings.electionTick) {
     r.electionElapsed = 0;
     if (r.settings.checkQuorum) checkQuorum(r);
-    // The target did not take over in time: accept proposals again.
+    // Abort a leader transfer that has not finished in time, so that proposals are accepted again.
     if (r.role === 'leader') r.leadTransferee = NONE;
   }
   if (r.role !== 'leader') return;

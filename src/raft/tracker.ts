@@ -12,22 +12,19 @@ import {
 import type { PeerId } from './types.ts';
 import type { ChangedConfig } from './confchange.ts';
 
-/** How many votes each way, and what they amount to. */
+/** The numbers of granted and rejected votes, and the election's result. */
 export interface Tally {
   readonly granted: number;
   readonly rejected: number;
   readonly result: VoteResult;
 }
 
-/**
- * A group as one peer sees it: the configuration in force, what is known of every member, and the votes of the
- * running election.
- */
+/** One peer's view of its group: the current configuration, each member's progress, and the votes of the current election. */
 export class Tracker {
   config: MemberConfig = EMPTY_CONFIG;
-  /** Members ascending: the order of every broadcast. */
+  /** Each member's progress, in order of id. Broadcasts use this order. */
   progress: readonly Progress[] = SHARED_EMPTY_LIST;
-  /** Null outside of an election. */
+  /** The votes received, by voter. Null outside an election. */
   votes: Map<PeerId, boolean> | null = null;
 
   /** The peers that stand in for a quorum while leadership is forced (`force.ts`); else null. */
@@ -35,7 +32,7 @@ export class Tracker {
 
   constructor(private readonly limits: InflightLimits) {}
 
-  /** What is known of a member, or undefined for a stranger. A group is too small for a map to pay. */
+  /** Returns a member's progress, or undefined if `id` is not a member. Groups are so small that a scan is faster than a map. */
   get(id: PeerId): Progress | undefined {
     const { progress } = this;
     for (let i = 0; i < progress.length; i++) if ((progress[i] as Progress).id === id) return progress[i];
@@ -43,8 +40,8 @@ export class Tracker {
   }
 
   /**
-   * Puts a configuration in force. Members that stay keep their progress; new ones start at `lastIndex`, optimistic
-   * that they will soon be caught up, and count as active so that a quorum check right after does not fail.
+   * Installs a configuration. Remaining members keep their progress. New members are first probed at `lastIndex`, and count as active so
+   * that an immediate quorum check does not fail.
    */
   install(changed: ChangedConfig, lastIndex: number): void {
     const { config, fresh } = changed;
@@ -60,12 +57,14 @@ export class Tracker {
     });
   }
 
-  /** Whether one voter decides alone. (It need not be this peer: a leader removed from a group of two still leads.) */
+  /** True if the group has exactly one voter. That need not be this peer: a leader removed from a group of two still leads. */
   hasOneVoter(): boolean {
     return this.config.incoming.length === 1 && !isJoint(this.config);
   }
 
-  /** The index that the configuration agrees on. `bothHalves` false is the broken variant of a joint commit. */
+  /**
+   * Returns the highest index that a quorum has acknowledged. With `bothHalves` false, a joint quorum wrongly ignores the outgoing half.
+   */
   committed(bothHalves: boolean, groupCommit: boolean): number {
     const { incoming, outgoing } = this.config;
     if (this.survivors !== null)
@@ -75,20 +74,20 @@ export class Tracker {
     return jointCommitted(incoming, outgoing, this);
   }
 
-  /** Whether the voters heard from since the last check could form a quorum. */
+  /** True if the voters that were active since the last check form a quorum. */
   quorumActive(): boolean {
     if (this.survivors !== null) return true;
     const active = { get: (id: PeerId) => this.get(id)?.recentActive };
     return jointVote(this.config.incoming, this.config.outgoing, active) === 'won';
   }
 
-  /** The first vote of a peer counts. */
+  /** Records a peer's vote. Only its first vote counts. */
   recordVote(id: PeerId, granted: boolean): void {
     this.votes ??= new Map();
     if (!this.votes.has(id)) this.votes.set(id, granted);
   }
 
-  /** Counts the votes of members and says what they amount to. */
+  /** Counts the voters' votes, and returns the election's result so far. */
   tally(): Tally {
     const votes = this.votes ?? new Map<PeerId, boolean>();
     let granted = 0;
@@ -105,7 +104,7 @@ export class Tracker {
     return { granted, rejected, result: granted === survivors.length ? 'won' : 'pending' };
   }
 
-  /** A copy that goes its own way. */
+  /** Returns an independent copy. */
   clone(): Tracker {
     const copy = new Tracker(this.limits);
     copy.config = this.config;

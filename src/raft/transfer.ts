@@ -4,8 +4,8 @@ import { sendAppend } from './replication.ts';
 import { NONE, type Message, type PeerId } from './types.ts';
 
 /**
- * Leadership transfer (thesis §3.10): bring the target up to date, then tell it to campaign at once.
- * Proposals are refused meanwhile; one election timeout later the transfer is given up.
+ * Starts a leader transfer (thesis §3.10): brings the target up to date, then sends it `MsgTimeoutNow`. Proposals are dropped meanwhile,
+ * and the transfer is aborted after one election timeout.
  */
 export function leaderTransfer(r: Raft, m: Message, pr: Progress): void {
   const id = hex(r.id);
@@ -44,7 +44,7 @@ export function leaderTransfer(r: Raft, m: Message, pr: Progress): void {
   }
 }
 
-/** The target acknowledged an append: if it is up to date now, it is its turn. */
+/** Sends `MsgTimeoutNow` if `from` is the target of the transfer and has now acknowledged the whole log. */
 export function maybeFinishTransfer(r: Raft, from: PeerId, pr: Progress): void {
   if (from !== r.leadTransferee || pr.match !== r.log.lastIndex) return;
   r.sink?.('info', `${hex(r.id)} sent MsgTimeoutNow to ${hex(from)} after received MsgAppResp`);

@@ -1,76 +1,76 @@
 /**
- * The nouns of the consensus core, as frozen plain data. Indexes and terms are whole numbers (a safe integer
- * outlives any run); `Infinity` means "no limit".
+ * The types of the consensus core, as immutable plain data. Indexes and terms are integers, which no run can overflow. `Infinity` means no
+ * limit.
  */
 
-/** A peer of one raft group: 1, 2, 3 … Pseudo ids are negative. */
+/** The id of a peer in a Raft group: 1, 2, 3 … The storage threads have negative ids. */
 export type PeerId = number;
 
-/** Nobody: no leader, no vote. */
+/** The id that means no peer, as in no leader or no vote. */
 export const NONE: PeerId = 0;
-/** The local mailbox that makes writes durable (asynchronous storage writes). */
+/** The pseudo id of the local thread that persists writes (asynchronous storage writes). */
 export const APPEND_THREAD: PeerId = -1;
-/** The local mailbox that applies committed entries (asynchronous storage writes). */
+/** The pseudo id of the local thread that applies committed entries (asynchronous storage writes). */
 export const APPLY_THREAD: PeerId = -2;
 
-/** What a peer is at this moment in its term. */
+/** A peer's role in its current term. */
 export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
-/** What an entry carries. The core reads nothing but its size. */
+/** The data of an entry. The core reads only its size. */
 export interface Payload {
   /** Size in bytes, for quotas and limits. */
   readonly bytes: number;
-  /** Only the script runner and tests give a text. */
+  /** The data as text. Only the script runner and tests set it. */
   readonly text?: string;
 }
 
-/** One change of one peer. `update-node` changes no membership. */
+/** The type of a change to one peer. `update-node` does not change the membership. */
 export type ConfChangeType = 'add-node' | 'remove-node' | 'update-node' | 'add-learner-node';
 
 /** One peer added, removed or demoted. */
 export interface ConfChangeSingle {
-  /** What happens to the peer. */
+  /** The type of the change. */
   readonly type: ConfChangeType;
-  /** The peer; 0 makes the change do nothing. */
+  /** The peer's id. With 0, the change does nothing. */
   readonly nodeId: PeerId;
 }
 
-/** The first-generation membership change: exactly one peer. */
+/** A V1 membership change, which affects exactly one peer. */
 export interface ConfChange extends ConfChangeSingle {
-  /** Generation. */
+  /** The version of the format. */
   readonly v: 1;
-  /** The owner's data, applied together with the change. */
+  /** The application's data, applied together with the change. */
   readonly context: Payload | null;
 }
 
 /** How a V2 change passes through the joint configuration. */
 export type ConfChangeTransition = 'auto' | 'joint-implicit' | 'joint-explicit';
 
-/** The second-generation membership change: any number of peers; none and `auto` means "leave joint". */
+/** A V2 membership change, for any number of peers. One with no changes and the transition `auto` leaves the joint configuration. */
 export interface ConfChangeV2 {
-  /** Generation. */
+  /** The version of the format. */
   readonly v: 2;
-  /** How it passes through the joint configuration. */
+  /** How the change passes through the joint configuration. */
   readonly transition: ConfChangeTransition;
-  /** Carried out in order. */
+  /** The single changes, which are applied in order. */
   readonly changes: readonly ConfChangeSingle[];
-  /** The owner's data, applied together with the change. */
+  /** The application's data, applied together with the change. */
   readonly context: Payload | null;
 }
 
-/** Either generation of membership change. */
+/** A V1 or V2 membership change. */
 export type AnyConfChange = ConfChange | ConfChangeV2;
 
-/** What an entry means to the one who applies it. */
+/** The type of a log entry: normal data, or a membership change. */
 export type EntryType = 'normal' | 'conf-change' | 'conf-change-v2';
 
 /** A log entry. Never mutated, so logs, messages and clones share it. */
 export interface Entry {
-  /** Term of the leader that appended it. */
+  /** The term of the leader that appended the entry. */
   readonly term: number;
-  /** Place in the log, from 1. */
+  /** The entry's position in the log, starting at 1. */
   readonly index: number;
-  /** What it means to the one who applies it. */
+  /** The entry's type: normal data, or a membership change. */
   readonly type: EntryType;
   /** The proposal; null for the empty entry of a new leader and for membership changes. */
   readonly data: Payload | null;
@@ -80,57 +80,57 @@ export interface Entry {
 
 /** Membership as snapshots record it. */
 export interface ConfState {
-  /** Who votes (in a joint configuration: the incoming half). */
+  /** The voters. In a joint configuration, the incoming half. */
   readonly voters: readonly PeerId[];
-  /** Who only receives. */
+  /** The members that receive entries but do not vote. */
   readonly learners: readonly PeerId[];
   /** The outgoing half; empty unless joint. */
   readonly votersOutgoing: readonly PeerId[];
   /** Outgoing voters that become learners when the joint configuration is left. */
   readonly learnersNext: readonly PeerId[];
-  /** The leader leaves the joint configuration by itself. */
+  /** True if the leader leaves the joint configuration automatically. */
   readonly autoLeave: boolean;
 }
 
 /** The state machine as of `index`, with the membership of that moment. */
 export interface Snapshot {
-  /** Last entry that it covers. */
+  /** The index of the last entry that the snapshot covers. */
   readonly index: number;
-  /** Term of that entry. */
+  /** The term of the entry at `index`. */
   readonly term: number;
-  /** Membership as of then. */
+  /** The membership as of `index`. */
   readonly confState: ConfState;
   /** The state machine's contents; null where there are none. */
   readonly data: Payload | null;
 }
 
-/** What must be durable besides the log (paper figure 2; commit only saves work after a restart). */
+/** The state that is persisted besides the log (paper figure 2). The commit index is included only to save work after a restart. */
 export interface HardState {
   /** Latest term this peer has seen. */
   readonly term: number;
-  /** Whom it voted for in that term, 0 for nobody. */
+  /** The candidate that this peer voted for in `term`, or 0. */
   readonly vote: PeerId;
-  /** Highest index it knows to be committed. */
+  /** The highest index that this peer knows to be committed. */
   readonly commit: number;
 }
 
-/** What is worth telling an observer but never durable. */
+/** The state that is reported to the application but never persisted. */
 export interface SoftState {
-  /** Whom it follows, 0 for nobody. */
+  /** The leader that this peer knows of, or 0. */
   readonly lead: PeerId;
-  /** What it is in its term. */
+  /** This peer's role. */
   readonly role: Role;
 }
 
 /** A linearizable read may be served once the state machine has applied `index`. */
 export interface ReadState {
-  /** What must be applied before the read is served. */
+  /** The index that must be applied before the read is served. */
   readonly index: number;
   /** The `ctx` given to `readIndex`. */
   readonly context: string;
 }
 
-/** The reference's 24 message types in its number order, and what leaders and agents of zones tell each other (`relay.ts`). */
+/** The 24 message types of etcd-io/raft in their numeric order, and two for follower replication (`relay.ts`). */
 export type MessageType =
   | 'MsgHup'
   | 'MsgBeat'
@@ -160,56 +160,56 @@ export type MessageType =
   | 'MsgBroadcastResp';
 
 /**
- * What peers (and the local storage threads) tell each other. One shape for all types: a field that a type
- * does not use is 0, empty, false or null. Never mutated once it has left the core.
+ * A message between peers, or between a peer and its storage threads. All types have the same shape, and an unused field is 0, empty, false
+ * or null. A message is never mutated after the core has returned it.
  */
 export interface Message {
-  /** Which message it is; decides what the other fields mean. */
+  /** The message type, which determines what the other fields mean. */
   readonly type: MessageType;
-  /** The sender; the target on MsgTransferLeader. */
+  /** The sender's id. On MsgTransferLeader, the id of the transfer's target. */
   readonly from: PeerId;
   /** The receiver. */
   readonly to: PeerId;
-  /** 0 for local messages. */
+  /** The sender's term, or 0 for local messages. */
   readonly term: number;
-  /** Term of the entry at `index`, where a type names an entry. */
+  /** The term of the entry at `index`, in types that refer to an entry. */
   readonly logTerm: number;
-  /** The entry it is about: the one before `entries`, the last acknowledged, the last of a candidate … */
+  /** A log index that depends on the type: the one before `entries`, the last acknowledged, a candidate's last, and so on. */
   readonly index: number;
-  /** What is proposed, replicated or applied. */
+  /** The entries to propose, replicate, persist or apply. */
   readonly entries: readonly Entry[];
   /** The sender's commit index; a heartbeat's is capped at what the receiver is known to hold. */
   readonly commit: number;
-  /** Only on MsgStorageAppend: the vote to make durable. */
+  /** On MsgStorageAppend, the vote to persist. On a MsgBroadcast in `pull` mode, the peer that has the entries. */
   readonly vote: PeerId;
-  /** On MsgSnap and where one is to be written; else null. */
+  /** The snapshot of a MsgSnap, or of a storage message that writes or confirms one. Otherwise null. */
   readonly snapshot: Snapshot | null;
-  /** The answer is no. */
+  /** True if this response rejects the request. */
   readonly reject: boolean;
-  /** Where a refusing follower suggests to try next. */
+  /** On a rejected append, the index at which the follower suggests the next probe. */
   readonly rejectHint: number;
-  /** Transfer mark of a vote, position of a read confirmation, or the caller's read context. */
+  /** A vote request's transfer marker, the read number on a heartbeat or its response, or the caller's read context. */
   readonly context: string;
   /**
-   * On MsgStorageAppend and MsgStorageApply: to be sent when the work is done. On MsgBroadcast: appends without their
-   * entries or a snapshot without its data, to be filled in and passed on; on its answer, what could not be.
+   * On MsgStorageAppend and MsgStorageApply, the messages to send when the work is done. On MsgBroadcast, appends without entries or a
+   * snapshot message without its snapshot, for the agent to complete and forward. On MsgBroadcastResp, those that it could not complete.
    */
   readonly responses: readonly Message[];
-  /** Term of the entry at `commit` on votes, where votes carry the commit (raft-rs). */
+  /** On vote messages that carry the commit index, the term of the entry at `commit` (raft-rs). */
   readonly commitTerm: number;
   /** The candidate's election priority on votes (raft-rs). */
   readonly priority: number;
-  /** On a refused append: the follower wants a snapshot at or above this index; 0 for none (raft-rs). */
+  /** On a rejected append, the minimum index of the snapshot that the follower requests, or 0 (raft-rs). */
   readonly requestSnapshot: number;
 }
 
 /**
- * What came of a step. `dropped-*` are refused proposals: operating errors the caller tells its client about.
- * `peer-not-found` and `local-message` are messages the core will not take from the network.
+ * The result of stepping a message. `dropped-*` means a rejected proposal, which the caller reports to its client. `peer-not-found` and
+ * `local-message` mean a message that the core does not accept from the network.
  */
 export type StepResult = ProposeResult | 'peer-not-found' | 'local-message';
 
-/** Whether a proposal was taken in (not: committed), or why it was dropped. */
+/** The result of a proposal: `ok` if it was accepted, which does not mean committed, or else why it was dropped. */
 export type ProposeResult =
   | 'ok'
   | 'dropped-no-leader'
@@ -218,7 +218,7 @@ export type ProposeResult =
   | 'dropped-transferring'
   | 'dropped-quota';
 
-/** Whether a snapshot was asked for, or why not: raft-rs drops such requests in these cases. */
+/** The result of a snapshot request: `ok`, or one of the reasons for which raft-rs drops it. */
 export type SnapshotRequestResult =
   | 'ok'
   | 'dropped-leader'
@@ -229,10 +229,10 @@ export type SnapshotRequestResult =
 /** Severity of a log line. */
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'fatal';
 
-/** Receives log lines. Where absent, no line is even formatted. */
+/** A function that receives log lines. Without a sink, no line is formatted. */
 export type LogSink = (level: LogLevel, text: string) => void;
 
-/** The membership of a peer that knows nobody. */
+/** The empty membership of an uninitialized peer. */
 export const EMPTY_CONF_STATE: ConfState = Object.freeze({
   voters: Object.freeze([]),
   learners: Object.freeze([]),

@@ -3,13 +3,13 @@ import { SHARED_EMPTY_LIST, appendedTo, sliceOrSharedEmpty } from '../base/lists
 import type { Entry, LogSink, Snapshot } from './types.ts';
 
 /**
- * The end of the log that storage has not confirmed yet: perhaps a snapshot, then entries from `offset` on. Part of
- * it may be on its way to storage ("in progress").
+ * The tail of the log that storage has not confirmed as durable: an optional snapshot, then entries from `offset` on. Part of it may be in
+ * progress, that is, being written.
  *
  *     storage …        offset          offsetInProgress       offset + entries.length
  *     ─────────────────┼── being written ──┼── not handed out yet ──┤
  *
- * Everything before `offset` is confirmed, so the log ends at `offset - 1` where there are no entries.
+ * Everything before `offset` is confirmed, so the log ends at `offset - 1` if there are no entries.
  */
 export class Unstable {
   snapshot: Snapshot | null = null;
@@ -25,7 +25,7 @@ export class Unstable {
     this.sink = sink;
   }
 
-  /** First index of the log where only this part knows it (a snapshot), else 0. */
+  /** Returns the log's first index if there is an unstable snapshot, or else 0. */
   maybeFirstIndex(): number {
     return this.snapshot === null ? 0 : this.snapshot.index + 1;
   }
@@ -35,7 +35,7 @@ export class Unstable {
     return this.offset + this.entries.length - 1;
   }
 
-  /** Term at `index`, or -1 where this part does not know it. */
+  /** Returns the term at `index`, or -1 if the index is outside the unstable tail. */
   maybeTerm(index: number): number {
     if (index < this.offset) {
       return this.snapshot !== null && this.snapshot.index === index ? this.snapshot.term : -1;
@@ -44,28 +44,28 @@ export class Unstable {
     return entry === undefined ? -1 : entry.term;
   }
 
-  /** Whether entries wait to be handed to storage. */
+  /** True if some entries have not been passed to storage yet. */
   hasNext(): boolean {
     return this.offset + this.entries.length > this.offsetInProgress;
   }
 
-  /** Entries to hand to storage next. */
+  /** Returns the entries to pass to storage next. */
   nextEntries(): readonly Entry[] {
     return sliceOrSharedEmpty(this.entries, this.offsetInProgress - this.offset);
   }
 
-  /** The snapshot to hand to storage next, if any. */
+  /** Returns the snapshot to pass to storage next, or null. */
   nextSnapshot(): Snapshot | null {
     return this.snapshotInProgress ? null : this.snapshot;
   }
 
-  /** Everything handed out counts as being written from now on. */
+  /** Marks all entries and the snapshot as being written. */
   acceptInProgress(): void {
     if (this.entries.length > 0) this.offsetInProgress = this.offset + this.entries.length;
     if (this.snapshot !== null) this.snapshotInProgress = true;
   }
 
-  /** Storage confirmed everything up to (`index`, `term`). An old confirmation of overwritten entries is ignored. */
+  /** Drops the entries up to (`index`, `term`), which storage has persisted. A stale confirmation of overwritten entries is ignored. */
   stableTo(index: number, term: number): void {
     const ours = this.maybeTerm(index);
     if (ours < 0) {
@@ -88,14 +88,14 @@ export class Unstable {
     if (this.offsetInProgress < this.offset) this.offsetInProgress = this.offset;
   }
 
-  /** Storage confirmed the snapshot at `index`. */
+  /** Drops the snapshot at `index`, which storage has persisted. */
   stableSnapTo(index: number): void {
     if (this.snapshot === null || this.snapshot.index !== index) return;
     this.snapshot = null;
     this.snapshotInProgress = false;
   }
 
-  /** A snapshot from the leader replaces everything. */
+  /** Replaces the unstable tail with a leader's snapshot. */
   restore(snapshot: Snapshot): void {
     this.offset = snapshot.index + 1;
     this.offsetInProgress = this.offset;
@@ -104,7 +104,7 @@ export class Unstable {
     this.snapshotInProgress = false;
   }
 
-  /** Appends one entry at the end: the leader's own path. */
+  /** Appends one entry at the end. The leader uses this for proposals. */
   push(entry: Entry): void {
     this.entries = appendedTo(this.entries, entry);
   }
@@ -129,7 +129,7 @@ export class Unstable {
     }
   }
 
-  /** Becomes a copy that shares entries. */
+  /** Copies the state of `from` into this object. The entries themselves are shared. */
   copyFrom(from: this): this {
     this.snapshot = from.snapshot;
     this.entries = sliceOrSharedEmpty(from.entries);

@@ -18,20 +18,20 @@ import { PROFILES, WEIGHTS, wheelOf, type Action, type Profile } from './profile
 import { Stage } from './stage.ts';
 import { BASE, FuzzPeer, type FuzzSettings } from './world.ts';
 
-/** What one random history may do. */
+/** The options of one random history. */
 export interface HistoryOptions {
-  /** Random actions before everything is healed. */
+  /** The number of random actions before all faults are healed. */
   readonly actions: number;
   /** Rules of the core to switch off. */
   readonly off: readonly RuleId[];
-  /** Storage work as messages: 'random' draws it per history. */
+  /** True for asynchronous storage writes. With 'random', each history draws the value. */
   readonly asyncStorage: boolean | 'random';
-  /** Entries travel by agents of zones: 'random' draws it per history. */
+  /** True for follower replication. With 'random', each history draws the value. */
   readonly relays: boolean | 'random';
   readonly profile: Profile | 'random';
 }
 
-/** Long enough for a few terms and faults. */
+/** The default options, with enough actions for a few terms and faults. */
 export const DEFAULT_HISTORY: HistoryOptions = {
   actions: 2000,
   off: [],
@@ -40,7 +40,7 @@ export const DEFAULT_HISTORY: HistoryOptions = {
   profile: 'random',
 };
 
-/** How a history ended. */
+/** The result of one history. */
 export interface HistoryReport {
   readonly seed: number;
   readonly broken: Property | null;
@@ -50,7 +50,7 @@ export interface HistoryReport {
   readonly confChanges: number;
   readonly snapshots: number;
   readonly reads: number;
-  /** Appends that an agent passed on. */
+  /** The number of messages that agents forwarded. */
   readonly relayed: number;
 }
 
@@ -59,7 +59,7 @@ const RELAY_MODES: readonly RelayMode[] = ['broadcast', 'ranges', 'forward', 'pu
 const AGENT_POLICIES: readonly AgentPolicy[] = ['first', 'max-match', 'min-match', 'random', 'sticky'];
 const SNAPSHOT_SOURCES: readonly SnapshotSource[] = ['leader', 'agent', 'nearest'];
 
-/** One random history from one seed: chaos, then calm, checked all the way. */
+/** Runs the history of one seed: a phase of random faults, then a phase without faults. Every step is checked. */
 export function runHistory(seed: number, options: HistoryOptions = DEFAULT_HISTORY): HistoryReport {
   const history = new History(seed, options);
   let broken: Property | null = null;
@@ -88,7 +88,7 @@ class History {
   private readonly oracle: Oracle;
   private readonly stage: Stage;
   private readonly votesCarryCommit: boolean;
-  /** Agents may have to read their disks. */
+  /** True if agents may have to fetch entries from disk before they forward them. */
   private readonly readsLate: boolean;
   private confChanges = 0;
   private reads = 0;
@@ -145,7 +145,7 @@ class History {
     };
   }
 
-  /** From a stream of its own: histories without relays are what they were before there were any. */
+  /** Draws the settings of follower replication from a separate stream, so that histories without it do not depend on these draws. */
   private relaySettings(): { relay: RelaySettings | null; asyncLogFetch: boolean } {
     const rng = this.rng.fork('relays');
     const on = this.options.relays === 'random' ? rng.chance(1, 2) : this.options.relays;
@@ -208,7 +208,7 @@ class History {
       case 'partition':
         return this.partition();
       case 'heal':
-        // What leaders believe of zones changes at any time.
+        // A leader's view of the zones can change at any time.
         this.stage.placeInZones();
         return this.stage.heal();
       case 'change-members':
@@ -286,7 +286,7 @@ class History {
   private partition(): void {
     const leader = this.stage.leader();
     if (this.profile === 'membership' && leader !== null && this.rng.chance(1, 2)) {
-      // The leader with all who join on one side, the other old voters on the other.
+      // Put the leader and the joining peers on one side, and the other old voters on the other.
       const old = [...leader.raw.config.incoming, ...leader.raw.config.outgoing];
       this.stage.split(({ id }) => (id !== leader.id && old.includes(id) ? 1 : 0));
       return;
@@ -295,7 +295,7 @@ class History {
     this.stage.split(() => this.rng.below(groups));
   }
 
-  /** Every fault is gone: a leader must be found, and everybody must come to the same state. */
+  /** Heals all faults, then requires that a leader is elected and that all members apply its whole log. */
   calm(): void {
     this.stage.heal();
     const { rng } = this;
@@ -304,7 +304,7 @@ class History {
     for (let round = 0; round < CALM_ROUNDS_MAX; round++) {
       const members = this.stage.members();
       for (const peer of this.stage.peers) {
-        // Who is no member any more answers, but does not disturb.
+        // A removed peer still responds, but must not disrupt the group by campaigning.
         if (!members.includes(peer)) peer.raw.setRandomizedElectionTimeout(Infinity);
         this.stage.tick(peer);
       }
@@ -334,24 +334,24 @@ class History {
   }
 }
 
-/** `usual` in half of the draws, and each of the others in a quarter. */
+/** Returns `usual` in half of the draws, and each of the other two values in a quarter. */
 function mostly<const T>(rng: Rng, usual: T, second: T, third: T): T {
   if (rng.chance(1, 2)) return usual;
   return rng.chance(1, 2) ? second : third;
 }
 
-/** Peers that are no voters at first. */
+/** Returns the number of peers that start outside the group and can be added later. */
 function sparePeers(profile: Profile, voters: number): number {
   if (profile === 'elections') return 0;
   return profile === 'membership' || profile === 'joint' ? voters : 2;
 }
 
-/** Room for one entry, or for a few. */
+/** Draws a message size limit that fits one entry, or a few. */
 function smallMessageSize(rng: Rng): number {
   return rng.chance(1, 2) ? 1 : 60;
 }
 
-/** Of one change of membership: most often a single step, at times none. */
+/** Draws the number of steps in a membership change: usually 1, otherwise 0 to 3. */
 function changeCount(rng: Rng): number {
   return rng.chance(1, 2) ? 1 : rng.below(4);
 }

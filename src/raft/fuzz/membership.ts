@@ -1,13 +1,13 @@
 import type { ConfChangeSingle } from '../types.ts';
 import type { FuzzPeer } from './world.ts';
 
-/** Every voter out, everybody else in: the halves of the joint configuration have nobody in common. */
+/** Returns changes that remove every voter and add every other peer, so that the halves of the joint configuration are disjoint. */
 export function swapAll(leader: FuzzPeer, peers: readonly FuzzPeer[]): readonly ConfChangeSingle[] {
   const { incoming } = leader.raw.config;
   return peers.map(({ id }) => ({ type: incoming.includes(id) ? 'remove-node' : 'add-node', nodeId: id }));
 }
 
-/** A snapshot that got lost is the transport's to report: the core waits for it without end. */
+/** Reports every snapshot in flight as failed. The transport must report a lost snapshot, or the leader waits for it forever. */
 export function reportLostSnapshots(leader: FuzzPeer): void {
   leader.raw.forEachProgress((id, pr) => {
     if (pr.state === 'snapshot') leader.raw.reportSnapshot(id, false);
@@ -15,9 +15,8 @@ export function reportLostSnapshots(leader: FuzzPeer): void {
 }
 
 /**
- * Whether the voters that stay are no majority of the present ones. They may never learn that the change is committed:
- * for that they need votes of removed peers, whose logs can be longer, and who cannot lead themselves. Votes that carry
- * the commit index solve it (raft-rs).
+ * True if the voters that stay are not a majority of the current voters. They may never learn that the change is committed: they would need
+ * votes from removed peers, whose logs can be longer and who cannot lead. Votes that carry the commit index solve this (raft-rs).
  */
 export function strands(leader: FuzzPeer, changes: readonly ConfChangeSingle[]): boolean {
   const { incoming } = leader.raw.config;
@@ -29,14 +28,14 @@ export function strands(leader: FuzzPeer, changes: readonly ConfChangeSingle[]):
   return staying.size * 2 <= incoming.length;
 }
 
-/** Whether the changes might leave no voter: the proposer's duty to avoid (applying such a change is a bug). */
+/** True if the changes might leave no voter. The proposer must avoid such a change, because applying it is a bug. */
 export function wouldEmpty(peer: FuzzPeer, changes: readonly ConfChangeSingle[]): boolean {
   const { incoming, outgoing } = peer.raw.config;
   if (peer.raw.role !== 'leader') return true;
   const gone = new Set(changes.filter((c) => c.type !== 'add-node').map((c) => c.nodeId));
   const stays = incoming.filter((id) => !gone.has(id));
   if (stays.length === 0) return true;
-  // As one simple step, only one voter may change.
+  // A simple change may add or remove only one voter.
   const joined = changes.filter((c) => c.type === 'add-node' && !incoming.includes(c.nodeId)).length;
   return changes.length === 1 && outgoing.length === 0 && joined + (incoming.length - stays.length) > 1;
 }

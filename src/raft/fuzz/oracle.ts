@@ -2,7 +2,7 @@ import type { MemberConfig } from '../membership-config.ts';
 import type { RawNode } from '../raw-node.ts';
 import { NONE, type Entry, type Message, type PeerId } from '../types.ts';
 
-/** A promise of Raft that a history broke (paper figure 3, and what follows from it). */
+/** A property of Raft that a history can violate (paper figure 3, and its consequences). */
 export type Property =
   | 'election-safety'
   | 'leader-append-only'
@@ -28,54 +28,55 @@ export class Broken extends Error {
   }
 }
 
-/** What the oracle remembers of one life of one peer (a restart begins a new one). */
+/** The oracle's record of one peer since the peer's last start. */
 interface Seen {
   term: number;
   committed: number;
-  /** Last index while leading `ledTerm`. */
+  /** The last term in which the peer was seen as leader. */
   ledTerm: number;
+  /** The peer's last index while it led `ledTerm`. */
   ledLast: number;
 }
 
-/** What a leader has heard, of those that were members when it was elected. */
+/** The oracle's record of one leader's term: the configuration at its election, and the messages that reached it. */
 interface Term {
   readonly term: number;
   readonly config: MemberConfig;
-  /** Tick of the leader at which each was heard last. */
+  /** By peer, the leader's tick count when it last received a message from that peer. */
   readonly heard: Map<PeerId, number>;
   ticks: number;
-  /** Target of the transfer under way, 0 for none. */
+  /** The target of the leader transfer in progress, or 0. */
   transferee: PeerId;
   /** Tick at which the last transfer began. */
   transferAt: number;
 }
 
-/** A leader looks for the place where a follower's log agrees with its own. */
+/** A leader's probing for the last index at which a follower's log matches its own. */
 interface Search {
   readonly leader: PeerId;
   readonly term: number;
   readonly follower: PeerId;
-  /** As many refusals as there are terms in both logs. */
+  /** The most rejections allowed: one for each term in each of the two logs, plus one. */
   readonly refusalsMax: number;
   readonly refused: Set<number>;
 }
 
 /**
- * Watches a cluster from outside and knows nothing of how the core works: it compares logs, leaders, votes, applied
- * states and read answers with what was seen before, anywhere.
+ * Checks a cluster from outside, without knowing how the core works. It compares logs, leaders, votes, applied states and read results with
+ * everything that it saw before on any peer.
  */
 export class Oracle {
   private readonly leaders = new Map<number, PeerId>();
   private readonly votes = new Map<string, PeerId>();
   private readonly seen = new Map<PeerId, Seen>();
-  /** Entry committed at each index, by whoever knew first. */
+  /** The entry at each committed index, as first seen on any peer. */
   private readonly committedLog: (Entry | undefined)[] = [];
   private readonly digests = new Map<number, number>();
   private readonly led = new Map<PeerId, Term>();
   private search: Search | null = null;
-  /** First index that can be compared: the group starts behind a snapshot. */
+  /** The index of the group's initial snapshot. Only later entries can be compared. */
   private readonly base: number;
-  /** A member that was silent for so many ticks of its leader counts as silent; null: only before it first answered. */
+  /** A member counts as inactive after this many leader ticks without a message. If null, it does so only until its first message. */
   private readonly silentTicks: number | null;
   /** Highest index known to be committed anywhere. */
   maxCommitted: number;
@@ -86,12 +87,12 @@ export class Oracle {
     this.maxCommitted = base;
   }
 
-  /** A peer starts or restarts: what it had not made durable may be gone. */
+  /** Resets the record of a peer that starts or restarts, since a restart can lose state that was not durable. */
   reborn(raw: RawNode): void {
     this.seen.set(raw.id, { term: raw.term, committed: raw.committed, ledTerm: 0, ledLast: 0 });
   }
 
-  /** To be called after anything happened to `raw`. */
+  /** Checks a peer's state. Call this after every change to `raw`. */
   observe(raw: RawNode): void {
     const seen = this.seen.get(raw.id) as Seen;
     if (raw.term < seen.term) throw new Broken('commit-monotone', `${raw.id} went back to term ${raw.term}`);
@@ -168,7 +169,7 @@ export class Oracle {
     }
   }
 
-  /** The logs of all peers: same index and term means same entry and same predecessor. */
+  /** Checks Log Matching across all peers: entries with the same index and term are identical, and so are their predecessors. */
   checkLogMatching(peers: readonly RawNode[]): void {
     const known = new Map<number, { entry: Entry; previous: number; id: PeerId }>();
     for (const raw of peers) {
@@ -192,28 +193,28 @@ export class Oracle {
     }
   }
 
-  /** A message left its peer. */
+  /** Checks a message that a peer has sent. */
   observeSent(m: Message, from: RawNode): void {
     if (m.type === 'MsgVoteResp' && !m.reject) this.observeVote(m);
     else if (m.type === 'MsgSnap') this.observeSnapshot(m, from);
     else if (m.type === 'MsgAppResp') this.observeAnswer(m);
   }
 
-  /** A tick of its clock reached `raw`. */
+  /** Counts a tick of `raw`, if it leads its current term. */
   observeTick(raw: RawNode): void {
     const led = this.led.get(raw.id);
     if (led !== undefined && led.term === raw.term) led.ticks++;
   }
 
-  /** A message reached its peer. */
+  /** Records that a message was delivered. */
   observeHanded(m: Message): void {
     const led = this.led.get(m.to);
     if (led !== undefined && m.term === led.term) led.heard.set(m.from, led.ticks);
   }
 
   /**
-   * From here on no fault disturbs the search of `leader`: whole terms are skipped on both sides, so that it needs no more
-   * probes than there are terms in the two logs.
+   * Starts counting the probes of `leader`, which no fault may disturb from now on. Both sides skip whole terms, so the leader needs no
+   * more probes than there are terms in the two logs.
    */
   countProbes(leader: RawNode, follower: RawNode): void {
     this.search = {
@@ -225,7 +226,7 @@ export class Oracle {
     };
   }
 
-  /** Faults may disturb the search again. */
+  /** Stops counting probes, so that faults are allowed again. */
   endProbes(): void {
     this.search = null;
   }
@@ -235,7 +236,7 @@ export class Oracle {
     if (search === null || m.term !== search.term || m.from !== search.follower || m.to !== search.leader)
       return;
     if (!m.reject) {
-      // Found.
+      // The leader has found where the logs match.
       this.search = null;
       return;
     }
@@ -248,13 +249,13 @@ export class Oracle {
     }
   }
 
-  /** A snapshot is for a peer that answers: a member of the leader's first day must have been heard lately. */
+  /** Checks that a snapshot goes only to a recently active peer. Skipped if the configuration has changed since the election. */
   private observeSnapshot(m: Message, from: RawNode): void {
     const led = this.led.get(m.from);
     if (led === undefined || led.term !== m.term || from.term !== m.term || from.config !== led.config)
       return;
     const heard = led.heard.get(m.to);
-    // A transfer starts the leader's timer anew, and so puts off the quorum check that would notice the silence.
+    // A transfer resets the leader's timer, which delays the quorum check that would mark the peer inactive.
     const silent = led.ticks - Math.max(heard ?? 0, led.transferAt);
     if (heard === undefined || (this.silentTicks !== null && silent > this.silentTicks)) {
       throw new Broken(
@@ -276,7 +277,7 @@ export class Oracle {
     }
   }
 
-  /** A state machine reached `index` with this digest of everything applied. */
+  /** Checks that all state machines have the same digest at `index`. */
   observeApplied(id: PeerId, index: number, digest: number): void {
     const before = this.digests.get(index);
     if (before === undefined) this.digests.set(index, digest);
@@ -284,7 +285,7 @@ export class Oracle {
       throw new Broken('state-machine-safety', `${id} has another state at index ${index}`);
   }
 
-  /** A read that was asked for when `floor` was committed somewhere was answered with `index`. */
+  /** Checks that a read's `index` is at least `floor`, the highest commit index on any peer when the read began. */
   observeRead(id: PeerId, floor: number, index: number): void {
     if (index < floor)
       throw new Broken('linearizable-read', `${id} answered a read at ${index}, committed was ${floor}`);

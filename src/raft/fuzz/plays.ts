@@ -5,23 +5,22 @@ import type { Stage } from './stage.ts';
 import type { FuzzPeer } from './world.ts';
 
 /**
- * Short plays that lead a history to where plain chance seldom gets: rival leaders that each hold entries the other
- * lacks (paper figure 8), and joint configurations of which one half is cut off. Each step can fail or go another way;
- * what a play leaves behind is where the chaos goes on.
+ * Short scripted sequences that reach states which random actions rarely do: rival leaders that each have entries the other lacks (paper
+ * figure 8), and joint configurations with one half cut off. Any step can fail. Random actions continue from whatever state results.
  */
 
-/** Rounds of messages that an election without faults takes, at most. */
+/** The most rounds of messages that an election takes without faults. */
 const ELECTION_ROUNDS = 12;
 const CAMPAIGNS = 4;
 
-/** Makes `candidate` lead with the help of `voters`; everybody else is cut off. False when they would not have it. */
+/** Tries to elect `candidate` with the votes of `voters`, with all other peers isolated. Returns false if it fails. */
 function elect(stage: Stage, candidate: FuzzPeer, voters: readonly FuzzPeer[]): boolean {
   stage.silence();
   stage.split((peer) => (peer === candidate || voters.includes(peer) ? 0 : peer.id));
   for (let attempt = 0; attempt < CAMPAIGNS; attempt++) {
-    // Who leads an older term would not notice before it is told.
+    // A leader of an older term would not campaign until it saw the newer term, so restart it.
     if (candidate.raw.role === 'leader' && attempt > 0) candidate.crash();
-    // Whoever still trusts a leader would not help to replace it.
+    // A peer whose leader's lease is still valid would not grant its vote.
     for (const voter of [candidate, ...voters]) voter.raw.forgetLeader();
     if (candidate.raw.role !== 'leader') stage.campaign(candidate);
     for (let round = 0; round < ELECTION_ROUNDS; round++) {
@@ -33,7 +32,7 @@ function elect(stage: Stage, candidate: FuzzPeer, voters: readonly FuzzPeer[]): 
   return false;
 }
 
-/** One exchange, but stopped at once where somebody wins: nothing of the new leader has left it yet. */
+/** Runs one round of an election. Leaders do no work in it, so a new leader has sent nothing when the round ends. */
 function stepElection(stage: Stage): void {
   for (let i = 0; i < 3 * stage.peers.length; i++) {
     const peer = stage.peers[i % stage.peers.length] as FuzzPeer;
@@ -42,7 +41,7 @@ function stepElection(stage: Stage): void {
   for (let i = 0; i < 8; i++) stage.deliverOne();
 }
 
-/** Unlike {@link elect}, it leaves the network as it is. */
+/** Makes `candidate` campaign among `voters`. Unlike {@link elect}, it does not change the network. */
 function campaignAmong(stage: Stage, candidate: FuzzPeer, voters: readonly FuzzPeer[]): void {
   for (let attempt = 0; attempt < 2 && candidate.raw.role !== 'leader'; attempt++) {
     for (const voter of voters) voter.raw.forgetLeader();
@@ -51,12 +50,12 @@ function campaignAmong(stage: Stage, candidate: FuzzPeer, voters: readonly FuzzP
   }
 }
 
-/** Stops as soon as the leader has committed its whole log, before the others hear of that. */
+/** Exchanges messages until the leader has committed its whole log, and stops before the followers learn the commit index. */
 function exchangeUntilCommitted(stage: Stage, leader: FuzzPeer): void {
   for (let i = 0; i < 6 && leader.raw.committed < leader.raw.lastIndex; i++) stage.exchange();
 }
 
-/** Two voters and the others of the present membership; null when there are too few. */
+/** Returns two random voters and a list of the remaining voters, or null if there are fewer than three. */
 function cast(stage: Stage): readonly [FuzzPeer, FuzzPeer, readonly FuzzPeer[]] | null {
   const { rng } = stage;
   const members = stage.members().filter((peer) => peer.raw.config.incoming.includes(peer.id));
@@ -66,7 +65,7 @@ function cast(stage: Stage): readonly [FuzzPeer, FuzzPeer, readonly FuzzPeer[]] 
   return [first as FuzzPeer, second as FuzzPeer, members];
 }
 
-/** Cut off, it takes in proposals that nobody else hears of. */
+/** Isolates a leader and proposes `count` entries, which no other peer receives. */
 function hoard(stage: Stage, peer: FuzzPeer, count: number): void {
   stage.split((other) => (other === peer ? 1 : 0));
   for (let i = 0; i < count; i++) {
@@ -78,8 +77,8 @@ function hoard(stage: Stage, peer: FuzzPeer, count: number): void {
 }
 
 /**
- * Figure 8 of the paper: A leads and keeps entries to itself; B is elected without A and does the same; A is elected
- * without B and begins to spread its old entries; and before it is done, B comes back.
+ * Plays figure 8 of the paper. A leads and appends entries without replicating them. B is elected without A and does the same. A is elected
+ * without B and starts to replicate its old entries. Before A finishes, B is elected again.
  */
 export function playFigure8(stage: Stage): void {
   const { rng } = stage;
@@ -101,8 +100,8 @@ export function playFigure8(stage: Stage): void {
 }
 
 /**
- * Two rivals with long tails of their own; one of them wins and everything is healed: the winner has to find where the
- * other's log agrees with its own, in as many probes as there are terms and not as there are entries.
+ * Gives two rival leaders long divergent logs, elects one, and heals the network. To find where the logs match, the winner may use about
+ * one probe per term, not one per entry.
  */
 export function playRivals(stage: Stage): void {
   const { rng } = stage;
@@ -128,8 +127,8 @@ export function playRivals(stage: Stage): void {
 }
 
 /**
- * A follower falls silent, is found unreachable, and the log it needs is compacted away: what it needs is a snapshot,
- * which it cannot get before it answers again.
+ * Isolates a follower, reports it unreachable, and compacts the entries it needs. The leader must not send it a snapshot until it responds
+ * again.
  */
 export function playSilence(stage: Stage): void {
   const { rng } = stage;
@@ -154,8 +153,8 @@ export function playSilence(stage: Stage): void {
 }
 
 /**
- * A leader's heartbeats are answered for a read, and the answers come a second time much later: another peer leads by then
- * and has committed more, and the old leader, which does not know it, has been asked to read again (etcd#20418).
+ * Delivers the heartbeat responses for a read a second time, much later. By then another peer leads and has committed more, and the old
+ * leader, unaware of that, has received a new read (etcd#20418).
  */
 export function playLateAnswer(stage: Stage): void {
   const { rng } = stage;
@@ -180,8 +179,8 @@ export function playLateAnswer(stage: Stage): void {
 }
 
 /**
- * Into a joint configuration; as soon as the leader has it in force, one half is cut in two so that the leader keeps a
- * majority of the other half only, and both sides go on: nothing may be committed without both halves (paper 6).
+ * Enters a joint configuration, then partitions the group so that the leader keeps a majority of the new half only. Both sides keep
+ * running, and nothing may commit without both halves (paper §6). Returns true if the change was proposed.
  */
 export function playJointCut(stage: Stage, votesCarryCommit: boolean): boolean {
   const { rng } = stage;
@@ -203,7 +202,7 @@ export function playJointCut(stage: Stage, votesCarryCommit: boolean): boolean {
   stage.observe(leader);
   for (let i = 0; i < 400 && leader.raw.config.outgoing.length === 0; i++) stage.muddle(1);
   if (leader.raw.role !== 'leader') return true;
-  // Who stays with the leader: everybody new and, at times, one of the old.
+  // The leader's side has all new voters, and sometimes one of the old voters.
   const kept = rng.chance(1, 4) ? old[rng.below(old.length)] : leader.id;
   const side = (id: number) => (id !== leader.id && id !== kept && old.includes(id) ? 1 : 0);
   stage.split((peer) => side(peer.id));
@@ -224,8 +223,8 @@ export function playJointCut(stage: Stage, votesCarryCommit: boolean): boolean {
 }
 
 /**
- * An agent that has to read its disk before it can pass something on is done when its leader has been replaced, and the logs went
- * another way meanwhile. What it passes on then, a target would take for its present leader's.
+ * Delays an agent's disk read until its leader has been replaced and the logs have diverged. If the agent then forwarded the entries, the
+ * target would take them for the new leader's.
  */
 export function playLateRelay(stage: Stage): void {
   const { rng } = stage;
@@ -240,7 +239,7 @@ export function playLateRelay(stage: Stage): void {
     stage.exchange();
   }
   const { term } = old.raw;
-  // That the last one is committed only the agent hears, and applies it.
+  // Only the agent learns that this last entry is committed, and applies it.
   stage.propose(old, 8);
   exchangeUntilCommitted(stage, old);
   stage.silence();
@@ -248,7 +247,7 @@ export function playLateRelay(stage: Stage): void {
   if (old.raw.role !== 'leader' || old.raw.term !== term || commit < 1) return;
   stage.handAll([makeMessage('MsgHeartbeat', old.id, agent.id, { term, commit })]);
   stage.settle(agent);
-  // These reach the agent only. It is to pass them on, behind what the target does not know to be committed.
+  // These entries reach only the agent, which is then asked to forward everything after the target's commit index.
   stage.split((peer) => (peer === old || peer === agent ? 0 : peer.id));
   for (let i = 1 + rng.below(3); i > 0; i--) stage.propose(old, 8);
   for (let i = 0; i < 3; i++) stage.exchange();
@@ -257,34 +256,37 @@ export function playLateRelay(stage: Stage): void {
   const logTerm = agent.raw.termAt(index);
   if (old.raw.role !== 'leader' || old.raw.term !== term || old.raw.termAt(index) !== logTerm) return;
   const head = { term, index: after, logTerm: agent.raw.termAt(after) };
-  // The agent has compacted that entry, so its term is not known here. A leader always names one.
+  // The agent has compacted that entry, so its term is unknown here, and a real leader always sends the term.
   if (head.logTerm < 0) return;
   const responses = [makeMessage('MsgApp', old.id, target.id, head)];
   agent.readsStand = true;
   stage.handAll([makeMessage('MsgBroadcast', old.id, agent.id, { term, index, logTerm, responses })]);
   agent.startFetches();
   if (elect(stage, next, others)) {
-    // The first entry of the new term is committed, and only the new leader knows.
+    // Commit the first entry of the new term, and let only the new leader know it.
     exchangeUntilCommitted(stage, next);
     stage.silence();
     stage.heal();
   }
-  // Not before: any settling would end the read.
+  // Disk reads stay blocked until here, because any `settle` could otherwise have completed the fetch.
   agent.readsStand = false;
   if (next.raw.role !== 'leader') return;
   stage.handAll([makeMessage('MsgHeartbeat', next.id, agent.id, { term: next.raw.term })]);
   while (agent.processFetch()) {
-    // All that was to be read.
+    // Complete every pending fetch.
   }
   stage.settle(agent);
   stage.handAll(stage.intercept((m) => m.type === 'MsgApp' && m.to === target.id));
   stage.settle(target);
-  // Whoever has not heard of the new leader's entries may now find a majority.
+  // The peers that lack the new leader's entries may now form a majority.
   elect(stage, agent, [old, target]);
   stage.heal();
 }
 
-/** Newcomers become voters; some of the old, or all of them where the others can find out, do not stay. */
+/**
+ * Returns changes that add all other peers as voters and remove some old voters. A majority of the old voters stays, unless votes carry the
+ * commit index.
+ */
 function jointChanges(stage: Stage, leader: FuzzPeer, votesCarryCommit: boolean): ConfChangeSingle[] {
   const { rng, peers } = stage;
   const { incoming } = leader.raw.config;

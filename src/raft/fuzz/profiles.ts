@@ -1,7 +1,7 @@
-/** What a history is rich in; each reaches states that the others hardly do. */
+/** A history's mix of actions. Each profile reaches states that the others rarely do. */
 export type Profile = 'mixed' | 'elections' | 'membership' | 'partitions' | 'rivals' | 'joint';
 
-/** All of them; a history draws one. */
+/** All profiles. Each history draws one. */
 export const PROFILES: readonly Profile[] = [
   'mixed',
   'elections',
@@ -11,7 +11,7 @@ export const PROFILES: readonly Profile[] = [
   'joint',
 ];
 
-/** What may happen next. */
+/** An action that the fuzzer can take. */
 export type Action =
   | 'deliver'
   | 'work'
@@ -70,7 +70,7 @@ export const WEIGHTS: Readonly<Record<Profile, Readonly<Record<Action, number>>>
   },
 };
 
-/** Each action as often as its weight: a wheel to spin. */
+/** Returns a list with each action repeated as often as its weight, for a weighted random draw. */
 export function wheelOf(weights: Readonly<Record<Action, number>>): readonly Action[] {
   return (Object.keys(weights) as Action[]).flatMap((action) =>
     Array.from({ length: weights[action] }, () => action),

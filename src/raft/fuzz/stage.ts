@@ -3,23 +3,24 @@ import type { Message, PeerId } from '../types.ts';
 import type { Oracle } from './oracle.ts';
 import type { FuzzPeer } from './world.ts';
 
-/** Messages under way at once; beyond that the oldest are lost. */
+/** The most messages in flight. Beyond this, the oldest are dropped. */
 const NETWORK_MAX = 200;
 
-/** The peers of a history, the network between them, and the oracle that sees everything that happens on it. */
+/** The peers of a history, the network between them, and the oracle that observes both. */
 export class Stage {
   readonly rng: Rng;
   readonly oracle: Oracle;
   readonly peers: FuzzPeer[] = [];
   snapshots = 0;
   private network: Message[] = [];
-  /** Group of each peer during a partition; equal groups can talk. */
+  /** Each peer's side of the partition, by peer id. Only peers on the same side can communicate. */
   private groups: number[] = [];
   private proposals = 0;
-  /** Appends that an agent passed on, and who did: they leave from there, whatever name they carry. */
+  /** The number of messages that agents forwarded. */
   relayed = 0;
+  /** The agent that forwarded a message. Partitions apply to the agent, not to the sender named in the message. */
   private readonly agents = new WeakMap<Message, PeerId>();
-  /** Where zones are drawn from; null where nobody relays. */
+  /** The random stream for zone assignments. Null without follower replication. */
   private zoneRng: Rng | null = null;
 
   constructor(rng: Rng, oracle: Oracle) {
@@ -27,12 +28,12 @@ export class Stage {
     this.oracle = oracle;
   }
 
-  /** Any peer, by chance. */
+  /** Returns a random peer. */
   pick(): FuzzPeer {
     return this.peers[this.rng.below(this.peers.length)] as FuzzPeer;
   }
 
-  /** The leader of the highest term, if any. */
+  /** Returns the leader with the highest term, or null. */
   leader(): FuzzPeer | null {
     let best: FuzzPeer | null = null;
     for (const peer of this.peers) {
@@ -41,7 +42,7 @@ export class Stage {
     return best;
   }
 
-  /** Members as the peer that applied most has them. */
+  /** Returns the group's members according to the peer with the highest applied index. */
   members(): readonly FuzzPeer[] {
     let newest = this.peers[0] as FuzzPeer;
     for (const peer of this.peers) if (peer.machine.applied > newest.machine.applied) newest = peer;
@@ -49,7 +50,7 @@ export class Stage {
     return this.peers.filter((peer) => ids.includes(peer.id));
   }
 
-  /** Deals the peers to zones anew; 0, which is unknown, is among them. */
+  /** Assigns each peer a new random zone, sometimes 0 for unknown. */
   placeInZones(rng: Rng | null = this.zoneRng): void {
     this.zoneRng = rng;
     if (rng === null) return;
@@ -57,66 +58,66 @@ export class Stage {
     for (const peer of this.peers) peer.learnZones(zones);
   }
 
-  /** Everybody can talk to everybody again. */
+  /** Removes the partition. */
   heal(): void {
     this.split(() => 0);
   }
 
-  /** Peers talk only to peers of an equal group. */
+  /** Partitions the network: peers can communicate only if `groupOf` gives them the same number. */
   split(groupOf: (peer: FuzzPeer) => number): void {
     this.groups = [0, ...this.peers.map(groupOf)];
   }
 
-  /** Everything under way is lost. */
+  /** Drops all messages in flight. */
   silence(): void {
     this.network = [];
   }
 
-  /** Takes out of the network what `wanted` says, to be delivered again at will: late, or twice. */
+  /** Removes and returns the messages in flight that match `wanted`, so that the caller can deliver them late or twice. */
   intercept(wanted: (m: Message) => boolean): readonly Message[] {
     const taken = this.network.filter(wanted);
     this.network = this.network.filter((m) => !wanted(m));
     return taken;
   }
 
-  /** Delivers these now, as far as the partition lets them through. */
+  /** Delivers the messages now, except those that the partition blocks. */
   handAll(messages: readonly Message[]): void {
     for (const m of messages) this.hand(m);
   }
 
-  /** The peer is asked to read; the context is what must at least be seen. */
+  /** Starts a read on the peer. Its context is the highest commit index so far, which the read index must reach. */
   read(peer: FuzzPeer): void {
     peer.raw.readIndex(String(this.oracle.maxCommitted));
   }
 
-  /** Shows the oracle what has become of the peer. */
+  /** Has the oracle check the peer's current state. */
   observe(peer: FuzzPeer): void {
     this.oracle.observe(peer.raw);
   }
 
-  /** One tick passes for the peer. */
+  /** Ticks the peer once. */
   tick(peer: FuzzPeer): void {
     peer.raw.tick();
     this.oracle.observeTick(peer.raw);
     this.observe(peer);
   }
 
-  /** The peer campaigns as if it had heard nothing for long. */
+  /** Makes the peer campaign, as if its election timeout had elapsed. */
   campaign(peer: FuzzPeer): void {
     peer.raw.campaign();
     this.observe(peer);
   }
 
-  /** Proposes something of up to `bytesMax` bytes that was never proposed before. */
+  /** Proposes a unique payload of up to `bytesMax` bytes. */
   propose(peer: FuzzPeer, bytesMax: number): void {
     peer.raw.propose({ bytes: 1 + this.rng.below(bytesMax), text: `p${++this.proposals}` });
     this.observe(peer);
   }
 
-  /** Does one thing the peer has to do. */
+  /** Does one piece of the peer's pending work, chosen at random. */
   workOf(peer: FuzzPeer): void {
     peer.makeSnapshot();
-    // Reads take their time: now and then one ends.
+    // Disk reads are slow, so one completes only now and then.
     if (!peer.readsStand && this.zoneRng?.chance(1, 6) === true) peer.processFetch();
     switch (this.rng.below(4)) {
       case 0:
@@ -145,7 +146,7 @@ export class Stage {
     else peer.processApply();
   }
 
-  /** Does everything the peer has to do. */
+  /** Does all of the peer's pending work. */
   settle(peer: FuzzPeer): void {
     peer.makeSnapshot();
     while (peer.raw.hasReady() || peer.inbox.length + peer.appendWork.length + peer.applyWork.length > 0) {
@@ -171,11 +172,11 @@ export class Stage {
     while (this.network.length > NETWORK_MAX) this.network.shift();
   }
 
-  /** One message under way: delivered, lost, doubled or put off. */
+  /** Picks one message in flight, and delivers, drops or duplicates it. */
   deliverOne(): void {
     const { rng, network } = this;
     if (network.length === 0) return;
-    // Mostly near the front: reordering, but not chaos only.
+    // Usually pick near the front, so that messages are reordered but most stay roughly in order.
     const at = rng.chance(3, 4) ? rng.below(Math.min(3, network.length)) : rng.below(network.length);
     const m = network[at] as Message;
     const fate = rng.below(20);
@@ -191,10 +192,10 @@ export class Stage {
     this.observe(to);
   }
 
-  /** Delivers everything that is under way once, in order, and lets everybody do all their work. */
+  /** Delivers all messages in flight in order, and lets every peer finish its work before and after. */
   exchange(): void {
     for (const peer of this.peers) {
-      // A leader that has removed itself would lead for ever: its store is taken down.
+      // A leader that has removed itself would lead forever, so restart it.
       if (peer.raw.role === 'leader' && !peer.members().includes(peer.id)) peer.crash();
       this.settle(peer);
     }
@@ -204,7 +205,7 @@ export class Stage {
     for (const peer of this.peers) this.settle(peer);
   }
 
-  /** `steps` random moves: work and messages in any order, nothing new. */
+  /** Runs `steps` random steps of pending work and message delivery, without new proposals or ticks. */
   muddle(steps: number): void {
     for (let i = 0; i < steps; i++) {
       if (this.rng.chance(1, 2)) this.deliverOne();

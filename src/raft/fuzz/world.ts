@@ -22,30 +22,30 @@ export type FuzzSettings = Omit<Config, 'id' | 'rng' | 'storage' | 'logger' | 'a
 /** Index of the snapshot that every group starts from. */
 export const BASE = 1;
 
-/** A state machine that knows how far it is and a digest of everything it applied. Durable at once. */
+/** A state machine: its applied index, and a digest of all applied entries. Changes are durable at once. */
 interface Machine {
   applied: number;
   digest: number;
 }
 
-/** One peer, its disk, and the work on its way to it. */
+/** One peer with its storage, its state machine and its queues of pending work. */
 export class FuzzPeer {
   readonly id: PeerId;
   readonly storage = new MemoryStorage();
   readonly machine: Machine = { applied: 0, digest: 0 };
   readonly appendWork: Message[] = [];
   readonly applyWork: Message[] = [];
-  /** Answers of the storage threads to the peer itself: reliable and in order, but gone after a crash. */
+  /** Responses of the storage threads to the peer itself. They are reliable and ordered, but lost in a crash. */
   readonly inbox: Message[] = [];
-  /** Reads of entries that are on disk only. */
+  /** Pending reads of entries that are only on disk. */
   readonly fetchWork: LogFetch[] = [];
-  /** None of them ends for now. */
+  /** True while disk reads are blocked from completing. */
   readsStand = false;
   private readonly settings: FuzzSettings;
   private readonly rng: Rng;
   private readonly oracle: Oracle;
   private lives = 0;
-  /** Of peers 1, 2, 3 …, as this one was told. */
+  /** The zones of peers 1, 2, 3 …, as this peer knows them. */
   private zones: readonly number[] = [];
   raw: RawNode;
 
@@ -70,7 +70,7 @@ export class FuzzPeer {
       rng: this.rng.fork(`life ${this.lives++}`),
       storage: this.storage,
       applied: this.machine.applied,
-      // The state machine is durable: what it applied was committed.
+      // The state machine is durable and applies only committed entries, so the commit index must be at least its applied index.
       ...(hardState.commit < this.machine.applied ? raiseCommit(this.storage, this.machine.applied) : {}),
     });
     this.oracle.reborn(raw);
@@ -78,13 +78,13 @@ export class FuzzPeer {
     return raw;
   }
 
-  /** It is told where everybody is. */
+  /** Sets this peer's view of every peer's zone. */
   learnZones(zones: readonly number[]): void {
     this.zones = zones;
     tellZones(this.raw, zones);
   }
 
-  /** Loses everything that is not durable, and comes back. */
+  /** Restarts the peer, which loses all state that is not durable. */
   crash(): void {
     this.appendWork.length = 0;
     this.applyWork.length = 0;
@@ -93,7 +93,7 @@ export class FuzzPeer {
     this.raw = this.start();
   }
 
-  /** Takes the next Ready apart. Synchronous peers also do the work at once; gives the messages for others. */
+  /** Handles the next Ready, and returns its messages for other peers. A synchronous peer also persists and applies at once. */
   processReady(): readonly Message[] {
     const ready = this.raw.ready();
     for (const read of ready.readStates) this.oracle.observeRead(this.id, Number(read.context), read.index);
@@ -113,7 +113,7 @@ export class FuzzPeer {
     return ready.messages;
   }
 
-  /** Makes the oldest write durable; gives the answers for others. */
+  /** Persists the oldest queued write, and returns its responses for other peers. */
   processAppend(): readonly Message[] {
     const m = this.appendWork.shift();
     if (m === undefined) return [];
@@ -132,12 +132,12 @@ export class FuzzPeer {
     this.sort(m.responses);
   }
 
-  /** What is to be read is on its way from the disk. */
+  /** Queues the log fetches that the core has requested. */
   startFetches(): void {
     this.fetchWork.push(...this.raw.takeLogFetches());
   }
 
-  /** Ends the oldest read; false when there is none. */
+  /** Completes the oldest log fetch. Returns false if there is none. */
   processFetch(): boolean {
     this.startFetches();
     const fetch = this.fetchWork.shift();
@@ -152,13 +152,13 @@ export class FuzzPeer {
     return true;
   }
 
-  /** Steps the answers of the storage threads. */
+  /** Steps the oldest response of the storage threads. */
   processInbox(): void {
     const m = this.inbox.shift();
     if (m !== undefined) this.raw.step(m);
   }
 
-  /** Makes the snapshot that a leader asked its storage for. */
+  /** Creates a snapshot if the core has asked storage for one. */
   makeSnapshot(): void {
     const { applied, digest } = this.machine;
     if (!this.storage.takeSnapshotWanted() || applied > this.storage.lastIndex()) return;
@@ -166,7 +166,7 @@ export class FuzzPeer {
     this.raw.snapshotMade();
   }
 
-  /** Drops the log up to `keep` entries before what is applied. */
+  /** Compacts the log up to `keep` entries before the applied index. */
   compact(keep: number): void {
     const { applied } = this.machine;
     if (applied > this.storage.lastIndex()) return;
@@ -194,7 +194,7 @@ export class FuzzPeer {
 
   private apply(entries: readonly Entry[]): void {
     for (const entry of entries) {
-      // What a snapshot under way covers need not be applied, and its membership changes are in force already.
+      // Skip entries that a pending snapshot covers. The snapshot's membership is already installed.
       if (entry.index <= this.machine.applied || entry.index <= this.raw.restoringTo) continue;
       this.machine.applied = entry.index;
       this.machine.digest = mix(this.machine.digest, entry);
@@ -204,11 +204,11 @@ export class FuzzPeer {
       }
       this.oracle.observeApplied(this.id, entry.index, this.machine.digest);
     }
-    // What is applied is needed no more, and drops out of memory.
+    // Applied entries are evicted from memory, so reading them takes a fetch.
     if (this.settings.asyncLogFetch === true) this.storage.setColdBelow(this.machine.applied + 1);
   }
 
-  /** Membership as this peer has it in force. */
+  /** Returns the members of this peer's current configuration. */
   members(): readonly PeerId[] {
     const { voters, learners, votersOutgoing } = toConfState(this.raw.config);
     return [...new Set([...voters, ...learners, ...votersOutgoing])];

@@ -19,14 +19,14 @@ type Limit = {
   [K in keyof NodeOptions]-?: NonNullable<NodeOptions[K]> extends number ? K : never;
 }[keyof NodeOptions];
 
-/** Settings that are on or off. */
+/** The boolean arguments of `add-nodes`, with the option that each sets. */
 const SWITCHES: Readonly<Record<string, Switch>> = {
   'async-storage-writes': 'asyncStorageWrites',
   prevote: 'preVote',
   checkquorum: 'checkQuorum',
   'disable-conf-change-validation': 'disableConfChangeValidation',
   'step-down-on-removal': 'stepDownOnRemoval',
-  // Ours: what the scripts of etcd-io/raft do not exercise, and what raft-rs adds.
+  // The remaining switches are Raftide's additions: options that the scripts of etcd-io/raft do not use, and options of raft-rs.
   'disable-proposal-forwarding': 'disableProposalForwarding',
   'skip-bcast-commit': 'skipBcastCommit',
   'group-commit': 'groupCommit',
@@ -37,11 +37,11 @@ const SWITCHES: Readonly<Record<string, Switch>> = {
   'responses-carry-commit': 'responsesCarryCommit',
 };
 
-/** Settings that are numbers. */
+/** The numeric arguments of `add-nodes`, with the option that each sets. */
 const LIMITS: Readonly<Record<string, Limit>> = {
   inflight: 'maxInflightMsgs',
   'max-committed-size-per-ready': 'maxCommittedSizePerReady',
-  // Ours, as above.
+  // The remaining limits are Raftide's additions to the script language.
   'max-size-per-msg': 'maxSizePerMsg',
   'max-inflight-bytes': 'maxInflightBytes',
   'max-uncommitted-size': 'maxUncommittedSize',
@@ -49,7 +49,9 @@ const LIMITS: Readonly<Record<string, Limit>> = {
   priority: 'priority',
 };
 
-/** Relays as scripts have them, but for what `relay=(append,ranges,sticky,nearest)` names: any of their words, in any order. */
+/**
+ * The default follower replication in scripts. An argument such as `relay=(append,ranges,sticky,nearest)` overrides fields, in any order.
+ */
 const RELAY: RelaySettings = {
   mode: 'broadcast',
   agent: 'first',
@@ -59,12 +61,12 @@ const RELAY: RelaySettings = {
   snapshotFrom: 'leader',
 };
 
-/** A text as scripts propose it: one byte per character. */
+/** Returns the payload for a text that a script proposes, at one byte per character. */
 export function payload(text: string): Payload {
   return { bytes: text.length, text };
 }
 
-/** `add-nodes 3 voters=(1,2,3) index=2 …`: nodes with the next ids, all alike. Without members they know nobody. */
+/** Runs `add-nodes 3 voters=(1,2,3) index=2 …`: adds identical nodes with the next ids. Without members, their configuration is empty. */
 export function addNodes(cluster: Cluster, directive: Directive): void {
   const count = idOf(directive.args[0]?.key ?? '');
   const options: Mutable<NodeOptions> = {
@@ -105,7 +107,7 @@ export function addNodes(cluster: Cluster, directive: Directive): void {
   for (let i = 0; i < count; i++) cluster.addNode(options, first);
 }
 
-/** Each word belongs to one setting only. */
+/** Returns `relay` with the setting that `word` selects. Each word is a value of exactly one setting. */
 function relayWith(relay: RelaySettings, word: string): RelaySettings {
   switch (word) {
     case 'append':

@@ -1,4 +1,4 @@
-/** The cluster that interaction scripts command. */
+/** The cluster that interaction scripts run against. */
 import { Rng } from '../../base/rng.ts';
 import type { Config } from '../config.ts';
 import { isLocalThread } from '../message.ts';
@@ -49,26 +49,29 @@ export interface ScriptNode {
   readonly applyWork: Message[];
 }
 
-/** Which messages to deliver or to drop. */
+/** A node whose incoming messages are to be delivered or dropped. */
 export interface Recipient {
   readonly id: PeerId;
   readonly drop: boolean;
 }
 
-/** Nodes 1, 2, 3 … and all messages between them, in one list. */
+/** The nodes 1, 2, 3 … of a script, and one list of all messages in flight. */
 export class Cluster {
   readonly nodes: ScriptNode[] = [];
   readonly output = new Output();
   private messages: Message[] = [];
 
-  /** Throws {@link ScriptError} where there is none of that number. */
+  /** Returns the node with this id. Throws {@link ScriptError} if there is none. */
   node(id: PeerId): ScriptNode {
     const node = this.nodes[id - 1];
     if (node === undefined) throw new ScriptError(`no node ${id}`);
     return node;
   }
 
-  /** A node with the next id; `first` is the snapshot it starts from, null for one that knows nobody. Throws {@link ScriptError} for an index below 2. */
+  /**
+   * Adds a node with the next id. It starts from the snapshot `first`, or with an empty configuration if that is null. Throws {@link
+   * ScriptError} if the snapshot's index is below 2.
+   */
   addNode(options: NodeOptions, first: Snapshot | null): void {
     const id = this.nodes.length + 1;
     const storage = new HistoryStorage(
@@ -81,7 +84,7 @@ export class Cluster {
     const raw = startNode({
       ...options,
       id,
-      // Chance never shows in a script: timeouts matter only when ticked to, and scripts set those.
+      // The seed does not affect a script's output: a script that ticks up to an election timeout sets that timeout itself.
       rng: Rng.fromSeed(id),
       storage,
       logger: (level, text) => this.output.log(level, text),
@@ -89,12 +92,12 @@ export class Cluster {
     this.nodes.push({ raw, storage, options, appendWork: [], applyWork: [] });
   }
 
-  /** Puts messages on their way. */
+  /** Adds messages to the network. */
   queue(messages: readonly Message[]): void {
     this.messages.push(...messages);
   }
 
-  /** Prints the next Ready of a node and does what it asks for. */
+  /** Prints and handles a node's next Ready. */
   processReady(id: PeerId): void {
     const node = this.node(id);
     const ready = node.raw.ready();
@@ -113,7 +116,7 @@ export class Cluster {
     node.raw.advance();
   }
 
-  /** Does one piece of a storage thread's work and queues its answers. */
+  /** Handles one message of a storage thread, and queues its responses. */
   processThread(id: PeerId, thread: 'append' | 'apply'): void {
     const node = this.node(id);
     const m = (thread === 'append' ? node.appendWork : node.applyWork).shift();
@@ -134,7 +137,7 @@ export class Cluster {
     this.queue(m.responses);
   }
 
-  /** Messages waiting for `id`. A message a node sends itself, or its threads, cannot be dropped. */
+  /** Removes and returns the messages for `to`. Messages between a node and itself or its threads cannot be dropped. */
   private take(to: PeerId, type: MessageType | null, drop: boolean): Message[] {
     const wanted = (m: Message): boolean =>
       m.to === to && !(drop && isLocalMessage(m)) && (type === null || m.type === type);
@@ -147,7 +150,7 @@ export class Cluster {
     return this.messages.some((m) => m.to === id);
   }
 
-  /** Delivers or drops; gives the number of messages. */
+  /** Delivers or drops the recipients' messages, and returns their number. */
   deliver(recipients: readonly Recipient[], type: MessageType | null): number {
     let count = 0;
     for (const { id, drop } of recipients) {
@@ -162,13 +165,13 @@ export class Cluster {
     return count;
   }
 
-  /** Does everything that `ids` have to do, in rounds, until nothing is left. */
+  /** Runs the nodes `ids` in rounds until they have no work or messages left. */
   stabilize(ids: readonly PeerId[]): void {
     let idle = false;
     while (!idle) idle = this.playRound(ids);
   }
 
-  /** Readies first, then messages, then the storage threads. True when there was nothing to do. */
+  /** Runs one round: Readies, then messages, then the storage threads. Returns true if there was nothing to do. */
   private playRound(ids: readonly PeerId[]): boolean {
     const block = (title: string, body: () => void): void => {
       this.output.line(`> ${title}`);
@@ -205,7 +208,7 @@ export class ScriptError extends Error {
   override readonly name = 'ScriptError';
 }
 
-/** What a refused message or proposal prints, or null. */
+/** Returns the error text for a rejected message or proposal, or null for `ok`. */
 export function stepProblem(result: StepResult): string | null {
   switch (result) {
     case 'ok':
@@ -239,7 +242,7 @@ function persist(
   }
 }
 
-/** The state machine of scripts appends the data of every entry to one string, and keeps all its past states. */
+/** Applies entries to the scripts' state machine, which appends their data to one string and keeps all past states. */
 function apply(node: ScriptNode, entries: readonly Entry[]): void {
   for (const entry of entries) {
     const before = node.storage.newest();

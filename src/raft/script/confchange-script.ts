@@ -1,4 +1,4 @@
-/** The membership suite: one configuration that commands change. */
+/** The confchange test suite, whose commands change one configuration. */
 import { enterJoint, leaveJoint, simpleChange, type ChangedConfig } from '../confchange.ts';
 import { fail, type Result } from '../../base/result.ts';
 import { describeConfig } from '../membership-config.ts';
@@ -7,15 +7,15 @@ import { Tracker } from '../tracker.ts';
 import { parseChanges } from './confchange-text.ts';
 import type { Directive } from './datadriven.ts';
 
-/** Commands that only this suite has. */
+/** The commands that identify a script as part of the confchange suite. */
 export const CONFCHANGE_COMMANDS: readonly string[] = ['simple', 'enter-joint', 'leave-joint'];
 
-/** The state of one file. The log grows by one entry per command, failed ones too. */
+/** The state of one confchange script. The last index grows by one with each command, even a failed one. */
 export class ConfChangeEnv {
   private readonly tracker = new Tracker({ maxInflightMsgs: 10, maxInflightBytes: Infinity });
   private lastIndex = 0;
 
-  /** Runs one command; gives its output. */
+  /** Runs one command and returns its output. */
   run(directive: Directive): string {
     const changed = this.change(directive);
     const lastIndex = this.lastIndex++;

@@ -16,16 +16,16 @@ export interface Argument {
   readonly values: readonly string[];
 }
 
-/** One command with what it is given and what it must print. */
+/** One command of a script, with its input and expected output. */
 export interface Directive {
   /** Line of the command in the file, from 1. */
   readonly line: number;
   readonly command: string;
   readonly args: readonly Argument[];
   readonly input: string;
-  /** Always ends with a newline unless empty. */
+  /** The expected output. It ends with a newline unless it is empty. */
   readonly expected: string;
-  /** The lines of the file that hold it, from 0: the first, and the one behind the last. */
+  /** The lines of the file that hold the expected output, as a zero-based range `[start, end)`. */
   readonly expectedLines: readonly [number, number];
 }
 
@@ -53,7 +53,7 @@ export function parseScript(text: string): Result<readonly Directive[]> {
     const expected: string[] = [];
     const expectedFrom = at;
     if (lines[at] === SEPARATOR) {
-      // Twice: the output may contain blank lines and ends at the next pair.
+      // A double separator opens output that may contain blank lines. The next double separator closes it.
       at++;
       while (at < lines.length && !(lines[at] === SEPARATOR && lines[at + 1] === SEPARATOR)) {
         expected.push(lines[at++] as string);
@@ -77,7 +77,7 @@ export function parseScript(text: string): Result<readonly Directive[]> {
   return ok(directives);
 }
 
-/** The script with other outputs for some of its commands, given in order; all else stays as it is. */
+/** Returns the script with the expected output of some commands replaced. `outputs` must be in file order. */
 export function withOutputs(text: string, outputs: readonly (readonly [Directive, string])[]): string {
   const lines = text.split(/\r?\n/);
   for (const [{ expectedLines }, output] of outputs.toReversed()) {

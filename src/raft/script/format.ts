@@ -1,4 +1,4 @@
-/** Text forms of messages, entries and Ready, byte for byte as the reference prints them. */
+/** Formats messages, entries and Readies, byte for byte as etcd-io/raft prints them. */
 import { changesOf } from '../confchange.ts';
 import { describeConfState } from '../membership.ts';
 import type { Ready } from '../ready.ts';
@@ -36,7 +36,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '\x07': '\\a',
 };
 
-/** A string in double quotes, as Go would print it. */
+/** Returns the string in double quotes, escaped as Go prints it. */
 export function quote(text: string): string {
   let out = '"';
   for (const char of text) {
@@ -55,19 +55,19 @@ function formatConfChange(change: AnyConfChange): string {
     .join('');
 }
 
-/** `term/index Type "data"`, or the changes of a membership entry. */
+/** Formats an entry as `term/index Type "data"`. A membership entry shows its changes instead of data. */
 export function formatEntry(entry: Entry): string {
   const at = `${entry.term}/${entry.index}`;
   if (entry.conf === null) return `${at} EntryNormal ${quote(entry.data?.text ?? '')}`;
   return `${at} ${entry.conf.v === 1 ? 'EntryConfChange' : 'EntryConfChangeV2'}${formatConfChange(entry.conf)}`;
 }
 
-/** One line per entry. */
+/** Formats entries, one per line. */
 export function formatEntries(entries: readonly Entry[]): string {
   return entries.map((entry) => `${formatEntry(entry)}\n`).join('');
 }
 
-/** Position and membership of a snapshot; its data is not shown. */
+/** Formats a snapshot's index, term and membership, without its data. */
 export function formatSnapshot(snapshot: Snapshot): string {
   return `Index:${snapshot.index} Term:${snapshot.term} ConfState:${describeConfState(snapshot.confState)}`;
 }
@@ -78,11 +78,11 @@ function formatPeer(id: PeerId): string {
   return id === APPLY_THREAD ? 'ApplyThread' : id.toString(16);
 }
 
-/** A message without newline at the end; lines after the first start with `indent`. */
+/** Formats a message, without a final newline. Each line starts with `indent`. */
 export function formatMessage(m: Message, indent = ''): string {
   let text = `${indent}${formatPeer(m.from)}->${formatPeer(m.to)} ${m.type} Term:${m.term} Log:${m.logTerm}/${m.index}`;
   if (m.reject) text += ` Rejected (Hint: ${m.rejectHint})`;
-  // Ours: the reference knows no such request.
+  // This field is Raftide's addition: etcd-io/raft has no snapshot requests.
   if (m.requestSnapshot !== 0) text += ` RequestSnapshot:${m.requestSnapshot}`;
   if (m.commit !== 0) text += ` Commit:${m.commit}`;
   if (m.vote !== NONE) text += ` Vote:${m.vote}`;
@@ -102,13 +102,13 @@ function formatHardState(state: HardState): string {
   return `Term:${state.term}${state.vote === NONE ? '' : ` Vote:${state.vote}`} Commit:${state.commit}`;
 }
 
-/** The context is a list of bytes to the reference, so it prints numbers. */
+/** Formats a ReadState. The context is a byte slice in etcd-io/raft, so it is printed as numbers. */
 function formatReadState(read: ReadState): string {
   const bytes = [...read.context].map((char) => char.codePointAt(0) as number);
   return `{${read.index} [${bytes.join(' ')}]}`;
 }
 
-/** A Ready with everything in it, one line each. */
+/** Formats a Ready with all of its contents. */
 export function formatReady(ready: Ready): string {
   let text = '';
   if (ready.softState !== null)

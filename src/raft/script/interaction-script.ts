@@ -56,7 +56,7 @@ const HANDLERS: Readonly<Record<string, Handler>> = {
   'tick-heartbeat': (c, d) => ticks(c.node(firstId(d)), HEARTBEAT_TICK),
   'transfer-leadership': (c, d) =>
     check(c.node(Number(valueOf(d, 'from'))).raw.transferLeader(Number(valueOf(d, 'to')))),
-  // Ours: what the reference has no command for.
+  // The remaining commands are Raftide's additions, which etcd-io/raft does not have.
   'assign-zones': assignZones,
   'propose-batch': (c, d) =>
     check(c.node(firstId(d)).raw.proposeBatch(d.args.slice(1).map(({ key }) => payload(key)))),
@@ -71,7 +71,7 @@ const HANDLERS: Readonly<Record<string, Handler>> = {
 export class InteractionEnv {
   private readonly cluster = new Cluster();
 
-  /** Runs one command; gives its output, `ok` where there is none. */
+  /** Runs one command and returns its output, or `ok` if it printed nothing. */
   run(directive: Directive): string {
     const { output } = this.cluster;
     output.take();
@@ -163,13 +163,13 @@ function proposeConfChange(cluster: Cluster, directive: Directive): void {
   check(raw.proposeConfChange({ v: 2, transition, changes: changes.value, context: null }));
 }
 
-/** `assign-zones 1 2=1 3=2`: what peer 1 believes of the zones of others. */
+/** Runs `assign-zones 1 2=1 3=2`: sets peer 1's view of the zones of peers 2 and 3. */
 function assignZones(cluster: Cluster, directive: Directive): void {
   const { raw } = cluster.node(firstId(directive));
   for (const arg of directive.args.slice(1)) raw.assignZone(idOf(arg.key), idOf(arg.values[0] ?? ''));
 }
 
-/** `report-snapshot 1 3 [failed=true]`: peer 1 is told how sending its snapshot to 3 ended. */
+/** Runs `report-snapshot 1 3 [failed=true]`: reports to peer 1 whether its snapshot reached peer 3. */
 function reportSnapshot(cluster: Cluster, directive: Directive): void {
   const failed = booleanOf(valueOf(directive, 'failed') ?? 'false');
   cluster.node(firstId(directive)).raw.reportSnapshot(idsOf(directive)[1] ?? NONE, !failed);
@@ -202,15 +202,15 @@ function sendSnapshot(cluster: Cluster, directive: Directive): void {
   cluster.queue([m]);
 }
 
-/** `why-direct 1`: what leader 1 says of each member. */
+/** Runs `why-direct 1`: prints for each member why leader 1 sends to it directly, or that an agent is used. */
 function whyDirect(cluster: Cluster, directive: Directive): void {
   const { raw } = cluster.node(firstId(directive));
   raw.forEachProgress((id) => cluster.output.line(`${id}: ${raw.whyDirect(id) ?? 'by an agent'}`));
 }
 
 /**
- * `send-broadcast 1 2 term=3 log=3/5 commit=6`: a leader's message to an agent, made up. Lines of input are entries
- * (`3/6 text`) and targets (`to 4 3/7`: to peer 4, after that entry).
+ * Runs `send-broadcast 1 2 term=3 log=3/5 commit=6`: injects a leader's `MsgBroadcast` to an agent. Each input line is an entry (`3/6
+ * text`) or a target with its previous entry (`to 4 3/7`).
  */
 function sendBroadcast(cluster: Cluster, directive: Directive): void {
   const [from, to] = idsOf(directive);
@@ -233,7 +233,7 @@ function sendBroadcast(cluster: Cluster, directive: Directive): void {
   cluster.queue([m]);
 }
 
-/** `3/5` as term and index. */
+/** Parses a log position such as `3/5` into term and index. */
 function positionOf(text: string): readonly [number, number] {
   const [term, index] = text.split('/').map(Number);
   if (term === undefined || index === undefined) throw new ScriptError(`not a place in a log: ${text}`);

@@ -5,25 +5,25 @@ export type OutputLevel = LogLevel | 'none';
 
 const LEVELS: readonly OutputLevel[] = ['debug', 'info', 'warn', 'error', 'fatal', 'none'];
 
-/** The names of all levels, in the order of their weight. */
+/** The names of all levels, in order of rising severity. */
 export const LEVEL_NAMES: readonly string[] = LEVELS.map((level) => level.toUpperCase());
 
-/** The level of that name, whatever its case, or null. */
+/** Returns the level with this name, ignoring case, or null. */
 export function outputLevel(name: string): OutputLevel | null {
   return LEVELS.find((level) => level === name.toLowerCase()) ?? null;
 }
 
-/** What one command prints: its own text and the log lines of the peers, in order. */
+/** Collects one command's output: its own text and the peers' log lines, in order. */
 export class Output {
   level: OutputLevel = 'debug';
   private text = '';
 
-  /** Nothing is printed. */
+  /** True if output is suppressed. */
   get quiet(): boolean {
     return this.level === 'none';
   }
 
-  /** Takes out what was printed since the last time. */
+  /** Returns the text printed since the last call, and clears it. */
   take(): string {
     const text = this.text;
     this.text = '';
@@ -45,7 +45,7 @@ export class Output {
     if (LEVELS.indexOf(level) >= LEVELS.indexOf(this.level)) this.line(`${level.toUpperCase()} ${text}`);
   }
 
-  /** Runs `body` and moves everything it prints two columns to the right. */
+  /** Runs `body` and indents everything it prints by two spaces. */
   indented(body: () => void): void {
     const before = this.text;
     this.text = '';

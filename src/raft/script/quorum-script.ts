@@ -4,12 +4,12 @@ import { sortedIds } from '../membership-config.ts';
 import type { PeerId } from '../types.ts';
 import type { Directive } from './datadriven.ts';
 
-/** Commands that only this suite has. Groups are an extension of raft-rs. */
+/** The commands that identify a script as part of the quorum suite. Commit groups are an extension of raft-rs. */
 export const QUORUM_COMMANDS: readonly string[] = ['committed', 'vote'];
 
 const VOTE_NAMES = { won: 'VoteWon', lost: 'VoteLost', pending: 'VotePending' } as const;
 
-/** Runs one command; it depends on nothing before it. */
+/** Runs one quorum command and returns its output. The commands share no state. */
 export function runQuorum(directive: Directive): string {
   const cfg = idsOf(directive, 'cfg');
   const given = valuesOf(directive, 'cfgj');
@@ -57,7 +57,7 @@ function mismatch(members: readonly PeerId[], marks: readonly string[]): string 
   return `error: mismatched input (explicit or _) for voters [${members.join(' ')}]: [${marks.join(' ')}]`;
 }
 
-/** One bar per member: the longer, the more members are behind it. */
+/** Draws one bar per member. Its length is the number of members with a lower index. */
 function chart(ids: readonly PeerId[], acks: ReadonlyMap<PeerId, Acked>): string {
   const n = ids.length;
   if (n === 0) return '<empty majority quorum>';

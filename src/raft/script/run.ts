@@ -3,22 +3,22 @@ import { parseScript, withOutputs, type Directive } from './datadriven.ts';
 import { InteractionEnv } from './interaction-script.ts';
 import { QUORUM_COMMANDS, runQuorum } from './quorum-script.ts';
 
-/** One command whose output is not what the script says. */
+/** A command whose output differs from the expected output. */
 export interface Difference {
-  /** Where, as `name:line`. */
+  /** The command's location, as `name:line`. */
   readonly at: string;
   readonly command: string;
   readonly expected: string;
   readonly actual: string;
 }
 
-/** What came of one script, counted in commands. */
+/** The result of one script, with the numbers of passed and failed commands. */
 export interface ScriptReport {
   readonly name: string;
   readonly passed: number;
   readonly failed: number;
   readonly differences: readonly Difference[];
-  /** The script with what was printed as what is expected; null when it did not run to its end. */
+  /** The script with its expected outputs replaced by the actual ones, or null if it did not run to the end. */
   readonly rewritten: string | null;
 }
 
@@ -72,7 +72,7 @@ function runnerFor(directives: readonly Directive[]): (directive: Directive) => 
   return (directive) => env.run(directive);
 }
 
-/** A difference for a person: expected lines with `-`, actual ones with `+`, the first line that differs named. */
+/** Formats a difference from the first line that differs: expected lines with `-`, and actual lines with `+`. */
 export function formatDifference(difference: Difference): string {
   const expected = splitLines(difference.expected);
   const actual = splitLines(difference.actual);
