@@ -7,7 +7,7 @@ import type { EtcdRequest, EtcdTap } from './msg.ts';
 import type { Change } from './state.ts';
 import { answer, EtcdState, HEADER_BYTES } from './state.ts';
 
-/** How often leases are looked through for expired ones, µs; also etcd's own rhythm. */
+/** The interval between checks for expired leases, in µs. Real etcd uses the same interval. */
 export const LEASE_CHECK_US = 500_000;
 
 const CHECK_LEASES: Timer = { kind: 'etcd.check-leases' };
@@ -17,12 +17,12 @@ interface WalWork extends QueuedWork {
   readonly change: Change;
 }
 
-/** The one member does all. */
+/** A single member both replies to each request and traces its change. */
 const ALONE = { answers: true, tells: true } as const;
 
 /**
- * The coordination service as one linearizable member: every change is ordered by the write-ahead log, applied
- * when durable, and only then answered; reads see the applied state.
+ * etcd as a single linearizable member: every change is ordered by the write-ahead log, applied when durable, and only then answered; reads
+ * see the applied state.
  *
  *   change ──> WAL (fsync) ──> applied, revision + 1 ──> answer, watch events
  *   read   ─────────────────────> applied state ───────> answer
@@ -99,7 +99,7 @@ export class EtcdActor implements Actor {
     return this.state.leases.all();
   }
 
-  /** The row of the page; see {@link EtcdState.view}. */
+  /** Returns etcd's row for the frame; see {@link EtcdState.status}. */
   status(electionPrefix: string, nowUs: number): EtcdRow {
     return { ...this.state.status(this.process, electionPrefix, nowUs), insidePd: false };
   }

@@ -3,18 +3,20 @@ import type { ProcessId } from '../../model/ids.ts';
 export interface Lease {
   readonly id: number;
   readonly ttlUs: number;
-  /** The process that asked for it. */
+  /** The process that requested the lease. */
   readonly owner: ProcessId;
-  /** On this member's monotonic clock. Not durable: after a restart every lease gets its whole TTL again. */
+  /** The expiry time on this member's monotonic clock. It is not durable: after a restart, every lease gets its full TTL again. */
   readonly expiresAtUs: number;
-  /** Its revocation is on the way to the disk; it cannot be kept alive any more. */
+  /** True if the lease's revocation is being written to the log, so that it can no longer be renewed. */
   readonly ending: boolean;
 }
 
 /**
- *   grant ──> live ──keep-alive──> live (expiry moved)
- *              │ expired, or revoke asked
- *              └──> ending ──durable──> gone, with its keys
+ * The leases of an etcd member. Each goes through these states:
+ *
+ *     grant ──> live ──keep-alive──> live (expiry moved)
+ *                │ expired, or revoke requested
+ *                └──> ending ──durable──> deleted, with its keys
  */
 export class LeaseTable {
   private nextId = 1;
@@ -32,7 +34,7 @@ export class LeaseTable {
     return this.leases.get(id) ?? null;
   }
 
-  /** Oldest first. */
+  /** Returns all leases, oldest first. */
   all(): Lease[] {
     return [...this.leases.values()];
   }
@@ -43,7 +45,7 @@ export class LeaseTable {
     return lease;
   }
 
-  /** Its TTL when the lease lives, 0 when it is unknown or ending. */
+  /** Renews a lease and returns its TTL. Returns 0 if the lease is unknown or is being revoked. */
   keepAlive(id: number, nowUs: number): number {
     const lease = this.leases.get(id);
     if (lease === undefined || lease.ending) return 0;
@@ -51,7 +53,7 @@ export class LeaseTable {
     return lease.ttlUs;
   }
 
-  /** Marks and returns the leases whose time is over, oldest id first. */
+  /** Marks the expired leases as ending, and returns them in order of id. */
   takeExpired(nowUs: number): readonly Lease[] {
     const expired: Lease[] = [];
     for (const lease of this.leases.values()) {
@@ -68,13 +70,13 @@ export class LeaseTable {
     return lease;
   }
 
-  /** Its revocation did not get into the log: it is looked at again. */
+  /** Clears a lease's `ending` mark after its revocation could not be proposed, so that the next expiry check tries again. */
   notEnding(id: number): void {
     const lease = this.leases.get(id);
     if (lease !== undefined) this.leases.set(id, { ...lease, ending: false });
   }
 
-  /** After a restart, or under a new leader, nobody knows how old a lease is: each starts its TTL again, and has `moreUs`. */
+  /** Gives every lease its full TTL plus `moreUs`. This is needed after a restart or a leader change, when the leases' ages are unknown. */
   restartAll(nowUs: number, moreUs = 0): void {
     for (const lease of [...this.leases.values()]) {
       this.leases.set(lease.id, {

@@ -28,11 +28,11 @@ import { answer, EtcdState, HEADER_BYTES } from './state.ts';
 
 export interface EtcdMemberOptions {
   readonly process: ProcessId;
-  /** All members, in the same order at each of them. */
+  /** All members of the cluster. Every member lists them in the same order. */
   readonly members: readonly ProcessId[];
-  /** Leaders send heartbeats this often (PD: tick-interval). */
+  /** The interval between the leader's heartbeats (PD: tick-interval). */
   readonly tickUs: number;
-  /** Without one for this long, and a random time more, a member campaigns (PD: election-interval). */
+  /** The election timeout: a member campaigns after this long without a heartbeat, plus a random time (PD: election-interval). */
   readonly electionUs: number;
   readonly rng: Rng;
   readonly tap: EtcdTap | null;
@@ -40,14 +40,14 @@ export interface EtcdMemberOptions {
 }
 
 const TICK: Timer = { kind: 'etcd.tick' };
-/** etcd does not start with fewer (etcd: server/embed/config.go). */
+/** The minimum ticks per election timeout. Real etcd refuses to start with fewer (etcd: server/embed/config.go). */
 const TICKS_PER_ELECTION_MIN = 5;
-/** A request ends after 5 s and two election timeouts (etcd: server/config/config.go, ReqTimeout). */
+/** A request times out after 5 s plus two election timeouts (etcd: server/config/config.go, ReqTimeout). */
 const REQUEST_TICKS = 10;
-/** Watches end when a member has had no leader for so many election timeouts (etcd: …/v3rpc/interceptor.go). */
+/** The number of election timeouts without a leader after which a member ends its watches (etcd: …/v3rpc/interceptor.go). */
 const LEADERLESS_TIMEOUTS = 3;
 
-/** What the log orders: a change, and which member answers for it under which number. */
+/** The payload of a log entry: a change, the member that replies to the client, and that member's number for the request. */
 interface Proposal extends Payload {
   readonly member: PeerId;
   readonly ask: number;
@@ -56,15 +56,15 @@ interface Proposal extends Payload {
 
 type Asked = Extract<Change, { type: 'request' }>['request'] | EtcdRange | EtcdKeepAlive;
 
-/** Somebody waits for an answer of this member. */
+/** A client request that this member has not answered yet. */
 interface Ask {
   readonly from: ProcessId;
   readonly request: Asked;
-  /** It ends with an error at this tick. */
+  /** The tick at which the request times out. */
   readonly untilTick: number;
 }
 
-/** A keep-alive that waits until its leader is sure to lead: the context of a read index. */
+/** A keep-alive that waits for the leader to confirm its leadership. It is encoded as the context of a read index request. */
 interface Renewal {
   readonly from: ProcessId;
   readonly ask: number;
@@ -84,44 +84,44 @@ interface WalWork extends QueuedWork {
   readonly kind: 'etcd.wal';
   readonly entries: readonly Entry[];
   readonly hardState: HardState | null;
-  /** They promise what is written here, so they leave when it is durable. */
+  /** Raft messages that depend on this WAL write. They are sent once it is durable. */
   readonly messages: readonly RaftMessage[];
 }
 
 /**
- * One member of a replicated etcd: not a process, but the part of one. Any member takes requests; the raft log puts changes in one
- * order, and whoever took a request answers when it has carried it out.
+ * One member of a replicated etcd, embedded in another process. Any member accepts requests. The Raft log orders the changes, and the
+ * member that received a request replies after applying it.
  *
- *     change     ──▶ log of the leader ──▶ majority has it ──▶ applied by each ──▶ answer
- *     range      ──▶ how far is the leader? ──▶ applied up to there ────────────▶ answer
- *     keep-alive ──▶ leader, which alone counts leases ──▶ is it sure to lead? ─▶ answer
+ *     change     ──▶ leader's log ──▶ on a majority ──▶ applied by each member ──▶ reply
+ *     range      ──▶ read index from the leader ──▶ applied up to that index ────▶ reply
+ *     keep-alive ──▶ leader, which alone expires leases ──▶ quorum confirms it ──▶ reply
  *
- * What is passed on to a leader that dies is lost without a word, so each request has its time; none is proposed twice. Keys and leases
- * are made anew from the log after a crash: it is never cut, as etcd takes its first snapshot after 100,000 entries.
+ * A request forwarded to a leader that dies is silently lost, so each request has a timeout. No request is proposed twice. After a crash,
+ * keys and leases are rebuilt from the log. The log is never compacted, since real etcd takes its first snapshot after 100,000 entries.
  */
 export class EtcdMember {
   private readonly options: EtcdMemberOptions;
   private readonly id: PeerId;
   private readonly settings: Settings;
-  /** The stream of each life's raft node is forked from this. */
+  /** The random stream from which each start forks a stream for its Raft node. */
   private rng: Rng;
   private node: RawNode;
   private state: EtcdState;
   private applied = 0;
-  /** Highest index that this member has seen committed while it led: those entries are its to tell. */
+  /** The highest commit index that this member saw while it was leader. It traces only the changes up to this index. */
   private ledTo = 0;
-  /** The term in which it took over the counting of leases. */
+  /** The last term in which this member, as leader, took over the expiry of leases. */
   private countsIn = 0;
   private writing = false;
   private ticks = 0;
   private leaderlessSince = 0;
   private starts = 0;
-  /** Goes on after a crash: an answer to a former life must not be taken for one to this. */
+  /** The number of the last request. It survives a crash, so that a response to an earlier request cannot be mistaken for a new one's. */
   private lastAsk = 0;
   private asks = new Map<number, Ask>();
-  /** Changes that no leader has been told of. */
+  /** The numbers of the requests whose proposal was dropped. They are proposed again once a leader is known. */
   private unsent: number[] = [];
-  /** Reads that may be answered when so much is applied. */
+  /** The read index of each confirmed read, by request number. The read is answered once that index is applied. */
   private reads = new Map<number, number>();
 
   constructor(options: EtcdMemberOptions) {
@@ -143,12 +143,12 @@ export class EtcdMember {
     this.state = new EtcdState(options.tap);
   }
 
-  /** It leads the members. */
+  /** True if this member is the Raft leader. */
   get leads(): boolean {
     return this.node.role === 'leader';
   }
 
-  /** Who leads as far as this member knows, '' when nobody does. */
+  /** The leader as far as this member knows, or '' if it knows none. */
   get leader(): ProcessId {
     return this.processOf(this.node.lead);
   }
@@ -167,7 +167,7 @@ export class EtcdMember {
 
   start(ctx: ActorContext): void {
     this.starts++;
-    // A new cluster begins with a leader, as its Regions do; who comes back waits less than a whole timeout (etcd: adjustTicks).
+    // A new cluster elects a leader at once, as its Regions do. A restarted member waits less than a full timeout (etcd: adjustTicks).
     if (this.starts === 1 && this.id === 1) this.node.campaign();
     else if (this.starts > 1) for (let i = 0; i < this.electionTicks - 2; i++) this.node.tick();
     // Members that ticked in step would split the vote whenever two of them drew the same timeout.
@@ -228,7 +228,7 @@ export class EtcdMember {
     this.goOn(ctx);
   }
 
-  /** Hands leadership to another member, whichever chance names. */
+  /** Transfers leadership to a random other member. */
   resign(ctx: ActorContext): void {
     const others = this.options.members.filter((member) => member !== this.options.process);
     if (!this.leads || others.length === 0) return;
@@ -266,7 +266,7 @@ export class EtcdMember {
     return copy;
   }
 
-  /** Term, vote and log are on the disk. */
+  /** Returns the member after a crash. Term, vote and log survive on disk. */
   afterCrash(): EtcdMember {
     const next = new EtcdMember(this.options);
     next.rng = this.rng.clone();
@@ -278,7 +278,7 @@ export class EtcdMember {
 
   /* ---- the log ---------------------------------------------------------------------------------------- */
 
-  /** Does what the core wants done, until there is nothing or the disk has to be waited for. */
+  /** Handles Readies until there are none left, or one has to wait for the disk. */
   private goOn(ctx: ActorContext): void {
     this.noteCommitted();
     if (this.unsent.length > 0 && this.node.lead !== NONE) {
@@ -300,7 +300,7 @@ export class EtcdMember {
     }
   }
 
-  /** A leader's entries go out while its own disk still writes them; everything else waits for the disk. */
+  /** Persists a Ready and sends its messages. A leader sends appends and heartbeats while its disk still writes. Other messages wait. */
   private carryOut(ready: Ready, ctx: ActorContext): void {
     const { entries, hardState, messages } = ready;
     const early = this.leads
@@ -333,7 +333,7 @@ export class EtcdMember {
   private apply({ index, term, data }: Entry, ctx: ActorContext): void {
     this.applied = index;
     if (data === null) {
-      // The first entry of a term: all before it is applied, so a new leader knows every lease.
+      // This is the empty first entry of a term. All earlier entries are applied, so a new leader now knows every lease.
       if (!this.leads || term !== this.node.term) return;
       this.countsIn = term;
       this.state.leases.restartAll(ctx.monotonicUs(), this.options.electionUs);
@@ -396,7 +396,10 @@ export class EtcdMember {
     }
   }
 
-  /** A quorum still follows: one that was frozen, or is cut off, must not renew what another counts (etcd#15247). */
+  /**
+   * Renews a lease after a quorum has confirmed this leader. A paused or partitioned leader must not renew leases that its successor now
+   * manages (etcd#15247).
+   */
   private onLeadershipSure({ from, ask, lease }: Renewal, ctx: ActorContext): void {
     if (!this.countsLeases) return;
     const ttlUs = this.state.leases.keepAlive(lease, ctx.monotonicUs());
@@ -416,14 +419,14 @@ export class EtcdMember {
     answer(waiting.from, { kind: 'etcd.keep-alive-response', bytes: HEADER_BYTES, id, lease, ttlUs }, ctx);
   }
 
-  /** Reads and keep-alives change nothing in the log, so they can be asked for again. */
+  /** Retries pending reads and keep-alives, which is safe because they do not change the log. */
   private askAgain(ctx: ActorContext): void {
     for (const [ask, { request }] of this.asks)
       if ((request.kind === 'etcd.range' && !this.reads.has(ask)) || request.kind === 'etcd.keep-alive')
         this.passOn(ask, ctx);
   }
 
-  /** Tells those whose time is over, and, without a leader for long, everybody. */
+  /** Fails the clients whose requests have timed out. After a long time without a leader, it fails all clients, including watchers. */
   private giveUp(ctx: ActorContext): void {
     const leaderless = this.ticks - this.leaderlessSince >= LEADERLESS_TIMEOUTS * this.electionTicks;
     const late = new Set<ProcessId>();
@@ -439,7 +442,7 @@ export class EtcdMember {
     }
   }
 
-  /** Nobody there waits or watches any more. */
+  /** Drops a client's pending requests and watches. */
   private forget(client: ProcessId): void {
     this.state.forgetWatcher(client);
     for (const [ask, { from }] of this.asks) if (from === client) this.asks.delete(ask);
@@ -462,7 +465,7 @@ export class EtcdMember {
       if (!this.propose({ type: 'expire', lease: id }, 0, 0)) leases.notEnding(id);
   }
 
-  /* ---- small -------------------------------------------------------------------------------------------- */
+  /* ---- helpers ------------------------------------------------------------------------------------------ */
 
   private get electionTicks(): number {
     return Math.max(TICKS_PER_ELECTION_MIN, Math.floor(this.options.electionUs / this.options.tickUs));

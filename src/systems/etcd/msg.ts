@@ -3,11 +3,11 @@ import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { ActorContext, Message } from '../../sim/actor.ts';
 
 /**
- * Messages of the coordination service. Requests carry an `id` that the answer repeats. Revisions count from 1:
- * 0 is "no such key" in a comparison and "from now on" in a watch.
+ * The messages of etcd. A request carries an `id` that its response repeats. Revisions start at 1. Revision 0 means "no such key" in a
+ * comparison, and "from now on" in a watch.
  */
 
-/** One key as it stands. `lease` 0: none. */
+/** A key with its current value and revisions. `lease` is 0 if the key has no lease. */
 export interface EtcdKeyValue {
   readonly key: string;
   readonly value: string;
@@ -16,7 +16,7 @@ export interface EtcdKeyValue {
   readonly lease: number;
 }
 
-/** Asks for a lease that lives `ttlUs` after each keep-alive. */
+/** Requests a lease that expires `ttlUs` after the last keep-alive. */
 export interface EtcdGrant extends Message {
   readonly kind: 'etcd.grant';
   readonly id: number;
@@ -36,7 +36,7 @@ export interface EtcdKeepAlive extends Message {
   readonly lease: number;
 }
 
-/** `ttlUs` 0: the lease is gone. */
+/** The response to a keep-alive. `ttlUs` is 0 if the lease no longer exists. */
 export interface EtcdKeepAliveResponse extends Message {
   readonly kind: 'etcd.keep-alive-response';
   readonly id: number;
@@ -58,7 +58,7 @@ export interface EtcdRevokeResponse extends Message {
 
 export type EtcdCompareOp = '=' | '!=' | '<' | '>';
 
-/** A missing key has create and mod revision 0; comparing the value of a missing key is false. */
+/** A condition of a transaction. A missing key has create and mod revision 0, and any comparison of its value is false. */
 export type EtcdCompare =
   | {
       readonly target: 'create' | 'mod';
@@ -73,7 +73,7 @@ export type EtcdOp =
   | { readonly type: 'delete'; readonly key: string; readonly prefix: boolean }
   | { readonly type: 'range'; readonly key: string; readonly prefix: boolean };
 
-/** All of `success` when every comparison holds, else all of `failure`: one revision. */
+/** A transaction: runs `success` if every comparison holds, and otherwise `failure`. All of its changes share one revision. */
 export interface EtcdTxn extends Message {
   readonly kind: 'etcd.txn';
   readonly id: number;
@@ -90,7 +90,7 @@ export interface EtcdTxnResponse extends Message {
   readonly revision: number;
   /** One list per range operation of the branch that ran, in its order. */
   readonly ranges: readonly (readonly EtcdKeyValue[])[];
-  /** '' or why nothing was done (a put named a lease that does not exist). */
+  /** The reason that nothing was done (a put named a lease that does not exist), or ''. */
   readonly error: string;
 }
 
@@ -108,7 +108,7 @@ export interface EtcdRangeResponse extends Message {
   readonly kvs: readonly EtcdKeyValue[];
 }
 
-/** Events on keys with `prefix`, beginning with `startRevision` (0: from now on). `watch` is the watcher's own number. */
+/** Watches the keys with `prefix`, from `startRevision` on (0 means from now on). The client chooses the watch id `watch`. */
 export interface EtcdWatch extends Message {
   readonly kind: 'etcd.watch';
   readonly watch: number;
@@ -121,25 +121,25 @@ export interface EtcdWatchCancel extends Message {
   readonly watch: number;
 }
 
-/** A deletion carries the key with the value it had; its `modRevision` is the revision of the deletion. */
+/** A put or deletion of a key. A deletion carries the key's last value, and its `modRevision` is the revision of the deletion. */
 export interface EtcdEvent {
   readonly type: 'put' | 'delete';
   readonly kv: EtcdKeyValue;
 }
 
-/** Events in revision order, whole revisions only. The first one (possibly empty) says that the watch stands. */
+/** Watch events in revision order. A revision is never split across messages. The first message, even if empty, confirms the watch. */
 export interface EtcdWatchEvents extends Message {
   readonly kind: 'etcd.watch-events';
   readonly watch: number;
   readonly revision: number;
   readonly events: readonly EtcdEvent[];
-  /** Not 0: history before this revision is gone and the watch was refused; read the keys again. */
+  /** If not 0, the watch was refused because history up to this revision is compacted. The client must read the keys again. */
   readonly compactedRevision: number;
 }
 
 /**
- * This member can do nothing for whoever gets it: all that was asked of it, and may or may not have been done, stays
- * unanswered, and its watches are over. Another member may know more.
+ * Notifies a client that this member has dropped all its pending requests and watches. The requests may or may not have taken effect. The
+ * client should try another member.
  */
 export interface EtcdFailed extends Message {
   readonly kind: 'etcd.failed';
@@ -164,13 +164,13 @@ export type EtcdResponse =
   | EtcdWatchEvents
   | EtcdFailed;
 
-/** What members tell each other to agree on a log. */
+/** A Raft message between etcd members. */
 export interface EtcdRaft extends Message {
   readonly kind: 'etcd.raft';
   readonly message: RaftMessage;
 }
 
-/** A member passes a keep-alive on to the leader, who alone counts leases. */
+/** A keep-alive that a member forwards to the leader, which alone manages lease expiry. */
 export interface EtcdRenew extends Message {
   readonly kind: 'etcd.renew';
   readonly id: number;
@@ -185,7 +185,7 @@ export interface EtcdRenewResponse extends Message {
 
 export type EtcdPeerMessage = EtcdRaft | EtcdRenew | EtcdRenewResponse;
 
-/** Which member a client talks to: the next one when it breaks off or gives up. */
+/** Tracks the member that a client uses. The client moves to the next one when the connection breaks or the member fails its requests. */
 export class EtcdMembers {
   private readonly members: readonly ProcessId[];
   private at = 0;
@@ -209,8 +209,8 @@ export class EtcdMembers {
   }
 }
 
-/** Where others listen to what etcd holds without etcd knowing them: taps point upward. */
+/** A hook through which other code observes etcd's writes, without etcd depending on that code. */
 export interface EtcdTap {
-  /** `kv` is durable and visible; `from` wrote it. Called before anybody else hears of it. */
+  /** Called when a put by `from` is durable and visible, before the response and any watch events are sent. */
   onPut(from: ProcessId, kv: EtcdKeyValue, ctx: ActorContext): void;
 }

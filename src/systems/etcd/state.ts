@@ -18,12 +18,12 @@ import { EtcdStore } from './store.ts';
 
 export const HEADER_BYTES = 40;
 
-/** What a log puts in order. It takes effect, and is answered, when the log has it for good. */
+/** A change that the log orders. It takes effect, and is answered, once it is durable in the log. */
 export type Change =
   | { readonly type: 'request'; readonly from: ProcessId; readonly request: EtcdGrant | EtcdRevoke | EtcdTxn }
   | { readonly type: 'expire'; readonly lease: number };
 
-/** Of all members that carry a change out, one answers whoever asked for it, and one tells the trace. */
+/** A member's duties for a change that it applies. Of all members, one replies to the client, and one traces the change. */
 export interface Part {
   readonly answers: boolean;
   readonly tells: boolean;
@@ -33,12 +33,12 @@ interface Watcher {
   readonly process: ProcessId;
   readonly watch: number;
   readonly prefix: string;
-  /** Events before it are not for this watcher: it has seen them at a member that was ahead. */
+  /** The first revision to send. The watcher has already seen earlier events, possibly at a member that was further ahead. */
   readonly startRevision: number;
 }
 
 /**
- * What etcd holds, whatever puts changes in order: keys, leases, and who watches.
+ * The state machine of etcd, both single and replicated: keys, leases and watchers.
  *
  *     change ──▶ keys and leases, revision + 1 ──▶ tap, answer, events to watchers
  */
@@ -86,7 +86,7 @@ export class EtcdState {
     }
   }
 
-  /** Reads what has been applied. */
+  /** Answers a range request from the applied state. */
   onRange(from: ProcessId, request: EtcdRange, ctx: ActorContext): void {
     const kvs = this.store.range(request.key, request.prefix);
     const bytes = HEADER_BYTES + kvs.reduce((sum, kv) => sum + kv.key.length + kv.value.length, 0);
@@ -111,12 +111,12 @@ export class EtcdState {
     this.watchers.delete(watcherKey(from, watch));
   }
 
-  /** Who watches, each process once. */
+  /** Returns the processes that have a watch. */
   watching(): ReadonlySet<ProcessId> {
     return new Set([...this.watchers.values()].map(({ process }) => process));
   }
 
-  /** Its connection is gone, and its watches with it. */
+  /** Drops the watches of a process whose connection has ended. */
   forgetWatcher(process: ProcessId): void {
     for (const [key, watcher] of this.watchers) if (watcher.process === process) this.watchers.delete(key);
   }
@@ -127,7 +127,7 @@ export class EtcdState {
     return copy;
   }
 
-  /** Keys, revisions and leases; watches belong to connections. */
+  /** Returns a copy of the keys, revisions and leases. Watches belong to connections, so they are not copied. */
   durable(): EtcdState {
     const copy = new EtcdState(this.tap);
     copy.store = this.store.clone();
@@ -136,8 +136,8 @@ export class EtcdState {
   }
 
   /**
-   * The row of the page. The holder of an election is the key under `electionPrefix` with the smallest create
-   * revision; its value is the capture's id. `nowUs` is the monotonic clock of `process`.
+   * Returns etcd's row for the frame. The winner of the owner election is the key under `electionPrefix` with the smallest create revision;
+   * its value is the capture's id. `nowUs` is the monotonic clock of `process`.
    */
   status(process: ProcessId, electionPrefix: string, nowUs: number): Omit<EtcdRow, 'insidePd'> {
     let holder = null;
@@ -208,7 +208,7 @@ function watcherKey(process: ProcessId, watch: number): string {
   return `${process}/${watch}`;
 }
 
-/** Gives the compiler a chance to check each answer against its type. */
+/** Sends a response. The wrapper lets the compiler check each response against its type. */
 export function answer(to: ProcessId, response: EtcdResponse, ctx: ActorContext): void {
   ctx.send(to, response);
 }

@@ -17,7 +17,7 @@ export class EtcdStore {
     return this.currentRevision;
   }
 
-  /** Events at or before this revision are no longer known. */
+  /** The newest revision whose events have been compacted. */
   get compactedRevision(): number {
     return this.compacted;
   }
@@ -26,7 +26,7 @@ export class EtcdStore {
     return this.keys.get(key) ?? null;
   }
 
-  /** Keys equal to `key`, or beginning with it; in key order. */
+  /** Returns the key `key`, or with `prefix` all keys that start with it, in key order. */
   range(key: string, prefix: boolean): readonly EtcdKeyValue[] {
     if (!prefix) {
       const kv = this.keys.get(key);
@@ -62,7 +62,7 @@ export class EtcdStore {
     return events;
   }
 
-  /** Events on `prefix` from `startRevision` on, oldest first. The caller has compared with `compactedRevision`. */
+  /** Returns the events on `prefix` from `startRevision` on, oldest first. The caller must first check `compactedRevision`. */
   eventsSince(prefix: string, startRevision: number): readonly EtcdEvent[] {
     return this.history.filter(
       (event) => event.kv.modRevision >= startRevision && event.kv.key.startsWith(prefix),
@@ -100,7 +100,7 @@ export class EtcdStore {
   /** Forgets all but the newest `kept` revisions. */
   compact(kept: number): void {
     this.compacted = Math.max(0, this.currentRevision - kept);
-    // Trimmed in large steps, so that the cost per revision stays constant.
+    // History is trimmed in large steps, so that the cost per revision stays constant.
     if (this.history.length > 4 * kept) {
       this.history = this.history.filter((event) => event.kv.modRevision > this.compacted);
     }
