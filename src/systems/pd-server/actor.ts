@@ -6,7 +6,7 @@ import type { EtcdMember } from '../etcd/member.ts';
 import type { PdActor } from '../pd/index.ts';
 import { must } from '../../base/assert.ts';
 
-/** What one part has sent to its own process, for the other one. */
+/** A message between the PD and etcd parts of one process. */
 interface Letter {
   readonly for: 'pd' | 'etcd';
   readonly message: Message;
@@ -17,16 +17,16 @@ interface EarlyRequest {
   readonly message: Message;
 }
 
-/** Where PD's leader should be (pd-ctl: member leader_priority). */
+/** A member's priority for PD's leadership (pd-ctl: member leader_priority). */
 export interface LeaderPreference {
-  /** The members whose priority is below this one's. */
+  /** The members with a lower priority than this member. */
   readonly lesser: readonly ProcessId[];
   readonly everyUs: number;
 }
 
 const CHECK_PRIORITY: Timer = { kind: 'pd.check-priority' };
 
-/** The context of one part: what it sends to this process goes to the other part, without the network. */
+/** The context of the PD or etcd part. It passes messages addressed to this process directly to the other part, without the network. */
 class PartContext extends ForwardingContext {
   private readonly peer: Letter['for'];
   private readonly letters: Letter[];
@@ -44,8 +44,8 @@ class PartContext extends ForwardingContext {
 }
 
 /**
- * A member of PD as it really is: one process with a member of etcd inside (pd: server/server.go, startEtcd). They share its disk, its
- * connections and its end, and PD leads only where etcd does.
+ * A PD server as in production: one process with a PD member and an embedded etcd member (pd: server/server.go, startEtcd). The two share a
+ * disk and connections, and crash together. Only the member that leads etcd can lead PD.
  *
  *     captures ──etcd.*──▶ ┌ pd-2 ──────────────────────────┐
  *                          │ EtcdMember ◀──etcd.*── PdActor │ ◀──pd.*── stores, clients, captures
@@ -56,8 +56,8 @@ export class PdServer implements Actor {
   readonly pd: PdActor;
   readonly etcd: EtcdMember;
   /**
-   * Requests that came before this process had found a leader since it started, and wait: it takes no client's connection until then
-   * (etcd: server/embed/serve.go). Null when that is over.
+   * Requests that wait until this process first finds a leader, because it accepts no client connections before that (etcd:
+   * server/embed/serve.go). Null afterwards.
    */
   private early: readonly EarlyRequest[] | null = [];
 
@@ -81,7 +81,7 @@ export class PdServer implements Actor {
   receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     this.turn(ctx, (pd, etcd) => {
       if (message.kind.startsWith('etcd.')) this.etcd.receive(from, message, etcd);
-      // Who leads PD gives up etcd's leadership, and PD's follows (pd: pkg/member/member.go, ResignEtcdLeader).
+      // To resign, PD's leader transfers etcd's leadership, and PD's follows (pd: pkg/member/member.go, ResignEtcdLeader).
       else if (message.kind === 'pd.resign') this.etcd.resign(etcd);
       else if (this.early !== null) this.early = [...this.early, { from, message }];
       else this.pd.receive(from, message, pd);
@@ -101,7 +101,7 @@ export class PdServer implements Actor {
   }
 
   worked(): void {
-    // Neither part has lanes.
+    // Neither PD nor etcd queues work on lanes, so this is never called.
   }
 
   disconnected(peer: ProcessId, ctx: ActorContext): void {
@@ -126,7 +126,7 @@ export class PdServer implements Actor {
     return new PdServer(this.pd.afterCrash(), this.etcd.afterCrash(), this.preference);
   }
 
-  /** One thing happens to one part; then both go on until neither has anything to say to the other. */
+  /** Runs one event, then delivers messages between the PD and etcd parts until none are left. */
   private turn(ctx: ActorContext, happens: (pd: ActorContext, etcd: ActorContext) => void): void {
     const letters: Letter[] = [];
     const pd = new PartContext(ctx, 'etcd', letters);
@@ -141,7 +141,10 @@ export class PdServer implements Actor {
     if (this.early !== null && this.pd.knowsLeader) this.open(ctx);
   }
 
-  /** A member that outranks etcd's leader takes over, and PD's leadership follows (pd: pkg/member/member.go, CheckPriority). */
+  /**
+   * Takes over etcd's leadership if this member has a higher priority than the leader. PD's leadership follows (pd: pkg/member/member.go,
+   * CheckPriority).
+   */
   private checkPriority(ctx: ActorContext): void {
     const { lesser, everyUs } = must(this.preference, 'a preference');
     ctx.setTimer(everyUs, CHECK_PRIORITY);

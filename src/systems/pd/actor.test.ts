@@ -150,7 +150,7 @@ describe('PD’s timestamps', () => {
   it('wait for the next tick when the window is used up, which saves the next one (1.1.3)', () => {
     const b = new Bench().started();
     b.ctx.wallOffsetMs = -100_000;
-    // Everything the 5 s window holds, with a clock that stands still.
+    // Use up every timestamp of the 5 s window while the clock is stopped.
     for (let i = 0; i < 5_000 - 1; i++) b.tso(LOGICAL_PER_TICK - 1);
     expect(b.tso(LOGICAL_PER_TICK - 1)).toBeNull();
     b.pd.timer(TICK, b.ctx);

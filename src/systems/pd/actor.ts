@@ -28,11 +28,11 @@ export interface PdOptions {
   readonly config: PdSettings;
   readonly rules: RuleSet;
   /**
-   * The etcd through which members elect a leader and in which they keep everything: a process of its own or, inside PD, this one.
-   * Left out: one member alone with its disk.
+   * The etcd process through which members elect a leader and in which they store their state. If etcd is embedded, it is this process. If
+   * absent, PD has one member, which uses its own disk.
    */
   readonly etcd?: ProcessId;
-  /** The first ids PD may give out: above those the cluster was built with. */
+  /** The first Region id that PD may allocate. Like the first peer id, it is above the ids that the cluster was built with. */
   readonly firstRegionId: RegionId;
   readonly firstPeerId: PeerId;
 }
@@ -40,21 +40,21 @@ export interface PdOptions {
 export type PdTimer = TsoTimer | OperatorTimer | ElectionTimer | PatrolTimer | GcTimer;
 
 /**
- * The placement driver, one member. It issues timestamps, keeps the picture of Regions and stores, gives out ids, and
- * carries out what an operator (the pseudo process `console`) asks for.
+ * One member of the placement driver. It issues timestamps, tracks Regions and stores, allocates ids, and carries out admin requests from
+ * the pseudo process `console`.
  *
- * Alone it is its own leader and saves on its own disk. Of several only the elected one serves (`election.ts`): it
- * begins with what its predecessors saved in etcd and learns from heartbeats who leads the Regions; the others send
- * whoever asks to it.
+ * A single member is always the leader, and saves to its own disk. With several members, only the elected leader serves (`election.ts`). It
+ * starts from the state that earlier leaders saved in etcd, and learns the Regions' leaders from heartbeats. The other members redirect
+ * requests to it.
  */
 export class PdActor implements Actor {
   private readonly options: PdOptions;
   private disk: PdDisk;
-  /** What the cluster was created with: every member knows it. */
+  /** The state that the cluster was created with, which every member knows. */
   private first: PdDisk;
   private tso: TsoService;
   private service: PdService;
-  /** Null where there is only one member. */
+  /** The leader election, or null if PD has only one member. */
   private election: Election | null;
   private leads: boolean;
 
@@ -70,17 +70,17 @@ export class PdActor implements Actor {
     this.leads = this.election === null;
   }
 
-  /** What it knows of the cluster where it leads. */
+  /** This member's view of the cluster. Only meaningful on the leader. */
   get state(): PdState {
     return this.service.state;
   }
 
-  /** What its successor would begin with. */
+  /** The durable state, from which the next leader would start. */
   get saved(): Readonly<PdDisk> {
     return this.disk;
   }
 
-  /** It leads and grants timestamps. */
+  /** True if this member is the leader and grants timestamps. */
   get serving(): boolean {
     return this.leads && this.tso.serving;
   }
@@ -89,36 +89,36 @@ export class PdActor implements Actor {
     return this.election?.endOf(lease) ?? null;
   }
 
-  /** Revision of its newest election, 0 before the first. */
+  /** The etcd revision of the last election that this member won, or 0. */
   get electedAt(): number {
     return this.election?.revision ?? 0;
   }
 
-  /** It leads, or knows another member that does. */
+  /** True if this member is the leader, or knows that another member is. */
   get knowsLeader(): boolean {
     const leader = this.election?.leader ?? '';
     return this.leads || (leader !== '' && leader !== this.options.process);
   }
 
-  /** True where this member leads PD, serving or about to. */
+  /** True if this member is PD's leader, even if it does not serve timestamps yet. */
   get leading(): boolean {
     return this.leads;
   }
 
   /**
-   * The Regions a cluster is created with, before anything runs; `leaders[i]` is the store expected to lead
-   * `regions[i]` (0: nobody yet). They are on PD's disk from the start.
+   * Installs the cluster's initial Regions, in memory and on disk, before the run starts. `leaders[i]` is the store expected to lead
+   * `regions[i]`, or 0 for none.
    */
   bootstrap(regions: readonly Region[], leaders: readonly StoreId[], known?: Known): void {
     assert(regions.length === leaders.length, 'one leader for each Region');
     for (const region of regions) this.disk.apply({ kind: 'pd.save-region', region });
     for (const record of known?.stores ?? []) this.disk.apply({ kind: 'pd.save-store', record });
-    // Stores do not report that they are leaving, and dead ones report nothing: whoever is elected must find it saved.
+    // Stores do not report that they are Offline, and dead stores report nothing, so every member must start with the store records.
     if (known !== undefined) this.first = this.disk.clone();
     this.state.bootstrap(regions, leaders, known);
   }
 
-  /** Before `bootstrap`: `service` holds all garbage collection back until it says otherwise. */
+  /** Blocks all garbage collection until `service` updates its safe point. Call this before `bootstrap`. */
   holdGcFor(service: string): void {
     const safePoint = { service, ts: TS_ZERO, expiresAtMs: Infinity };
     for (const disk of [this.disk, this.first]) disk.apply({ kind: 'pd.save-safe-point', safePoint });
@@ -126,9 +126,9 @@ export class PdActor implements Actor {
     this.service = PdService.first(config, { pd: process, cluster }, this.disk);
   }
 
-  /* ---- looking ------------------------------------------------------------------------------------ */
+  /* ---- queries ------------------------------------------------------------------------------------ */
 
-  /** Garbage collection as it stands at `nowMs` of its wall clock. Only a leader knows that. */
+  /** Returns the state of garbage collection at the wall-clock time `nowMs`. Only meaningful on the leader. */
   gcStatus(nowMs: number) {
     const { gc } = this.service;
     return {
@@ -181,7 +181,7 @@ export class PdActor implements Actor {
 
   private serve(from: ProcessId, message: Message, ctx: ActorContext): void {
     const request = message as PdMessage;
-    // A successor may have announced a later safe point.
+    // The lease has expired, so a new leader may already have announced a later safe point.
     if (request.kind === 'pd.get-read-state' && ctx.monotonicUs() >= this.tso.leaseUntilUs) return;
     if (request.kind === 'pd.tso-request') this.tso.onRequest(from, request, ctx);
     else this.service.serve(from, request, ctx);
@@ -213,7 +213,7 @@ export class PdActor implements Actor {
     this.onSaved(work, 0, ctx);
   }
 
-  /** It is durable: on this member's disk, or at this revision in etcd. */
+  /** Handles a write that became durable, on this member's disk or at `revision` in etcd. */
   private onSaved(work: PdWork, revision: number, ctx: ActorContext): void {
     this.disk.apply(work);
     if (work.kind === 'pd.save-window') this.tso.onSaved(work.boundMs, revision, ctx);
@@ -221,11 +221,11 @@ export class PdActor implements Actor {
   }
 
   worked(): void {
-    // PD has no lanes.
+    // PD queues no work on lanes, so this is never called.
   }
 
   disconnected(peer: ProcessId, ctx: ActorContext): void {
-    // Requests are answered on whatever connection exists; operators are pushed again on heartbeats.
+    // Only etcd's connection has state to recover. Responses use whatever connection exists, and operator steps are resent on heartbeats.
     if (peer === this.options.etcd) this.election?.onDisconnected(ctx);
   }
 
@@ -247,7 +247,7 @@ export class PdActor implements Actor {
 
   /* ---- leadership ---------------------------------------------------------------------------------- */
 
-  /** Where etcd is inside PD: this member leads etcd from now on, or does no more. */
+  /** Reports whether this member now leads the embedded etcd. */
   onEtcdLed(here: boolean, ctx: ActorContext): void {
     if (this.election !== null && this.election.mayLead !== here) this.election.onEtcdLed(here, ctx);
   }
@@ -266,7 +266,7 @@ export class PdActor implements Actor {
     }
   }
 
-  /** Elected: begins with what was saved; who leads the Regions is learnt from heartbeats. */
+  /** Starts to lead after an election, from the state saved in etcd. The Regions' leaders are learned from heartbeats. */
   private takeOver(saved: readonly PdWork[], election: Election, ctx: ActorContext): void {
     const { process, cluster } = this.options;
     ctx.trace({ kind: 'pd.elected', pd: process, cluster, revision: election.revision });
@@ -305,16 +305,19 @@ export class PdActor implements Actor {
     this.election.stepDown(ctx);
   }
 
-  /** What it saves goes to etcd where there are several members. */
+  /** Returns the context for writes: with several members, one that saves to etcd instead of the disk. */
   private saving(ctx: ActorContext): ActorContext {
     return this.election === null ? ctx : new SavingContext(ctx, this.election);
   }
 }
 
-/** Three times four fifths of the window, µs per ms of it (pd: pkg/tso/tso.go, getStorageTimeout; allocator.go, UpdateTSO). */
+/**
+ * The timeout for saving the TSO window, in µs per ms of window: 3 × 4/5 of the window (pd: pkg/tso/tso.go, getStorageTimeout;
+ * allocator.go, UpdateTSO).
+ */
 const SAVE_TIMEOUT_US_PER_MS = 2_400;
 
-/** Other messages come on streams, or are answers: nobody waits for a word on them. */
+/** True if a non-leader should reply with `pd.not-leader`. Periodic reports and other services' responses get no reply. */
 function isRequest(message: Message): boolean {
   return (
     message.kind !== 'pd.store-heartbeat' &&

@@ -19,23 +19,23 @@ import type { RegionRow } from './operators.ts';
 import { EMPTY_MIB } from './store-book.ts';
 
 /**
- * Schedulers even things out over the cluster (pd: pkg/schedule/schedulers). Each proposes at most one thing a
- * round, and leaves stores alone that differ by no more than a tolerance: what is moved costs more than it brings.
+ * A scheduler that balances the cluster (pd: pkg/schedule/schedulers). It proposes at most one operator per round. It ignores differences
+ * between stores that are within a tolerance, because a move would cost more than it gains.
  */
 export type BalanceScheduler = (info: ClusterInfo, pick: (count: number) => number) => Advice;
 
-/** Hot for this many heartbeats before anything is moved. */
+/** The heartbeats in a row for which a Region must be hot before it is moved. */
 const HOT_DEGREE_MIN = 3;
-/** Leaders that a store may have too many, and another too few, where tolerant-size-ratio says nothing else. */
+/** The default of tolerant-size-ratio for leaders: one store may have this many too many, and another this many too few. */
 const LEADER_TOLERANCE = 5;
-/** Of the Regions of the fullest store, this part of a thousand is tolerated; at least one Region. */
+/** The size tolerance, in thousandths of the fullest store's Region count. It is at least one Region. */
 const SIZE_TOLERANCE_PERMILLE = 5;
-/** What is on its way to or from a store counts so many times, so that too much does not set out. */
+/** The weight of replicas that are moving to or from a store. Counting them several times keeps too many moves from starting. */
 const MOVING_WEIGHT = 5;
-/** From so many Regions on, empty ones are not worth moving. */
+/** Empty Regions are balanced only in a cluster with fewer Regions than this. */
 const EMPTY_MOVES_BELOW = 100;
 
-/** Leaders go from the store that leads most to the one that leads least. */
+/** Transfers a leader from a store with many leaders to a store with few. */
 const balanceLeader: BalanceScheduler = (info, pick) => {
   const { leaders } = info.load();
   const tolerance =
@@ -66,7 +66,7 @@ const balanceLeader: BalanceScheduler = (info, pick) => {
   return ['rest.leaders-even', from, count(from), to, count(to), tolerance];
 };
 
-/** Replicas go from the store with the highest region score to that with the lowest, where that fits their rules and isolates them no worse. */
+/** Moves a replica from a store with a high region score to one with a low score, if placement rules and isolation are no worse off. */
 const balanceRegion: BalanceScheduler = (info, pick) => {
   const { peers, moving } = info.load();
   const tolerance = sizeTolerance(info, Math.max(0, ...peers.values()));
@@ -87,7 +87,7 @@ const balanceRegion: BalanceScheduler = (info, pick) => {
     for (const to of targets) {
       if (lowered <= (raised.get(to) ?? 0) || !info.mayChange('add', to)) continue;
       const rows = held.filter((row) => mayMove(info, row, from, to));
-      // Followers first: moving a leader costs a transfer.
+      // Prefer followers, because moving a leader costs a leader transfer.
       const followers = rows.filter((row) => row.leaderStore !== from);
       const choice = followers.length > 0 ? followers : rows;
       const row = choice[pick(choice.length)];
@@ -111,7 +111,10 @@ const balanceRegion: BalanceScheduler = (info, pick) => {
     : ['rest.sizes-even', from, figure(from), to, figure(to), 2 * tolerance];
 };
 
-/** So many average Regions: one, or what tolerant-size-ratio says, or more where stores have very many. */
+/**
+ * Returns the size tolerance in MiB: the average Region size times tolerant-size-ratio. Without that setting it is one average Region, or
+ * more if a store has very many.
+ */
 function sizeTolerance({ config, regions }: ClusterInfo, mostPeers: number): number {
   const total = regions.reduce((sum, row) => sum + sizeOf(row), 0);
   const average = Math.floor(total / Math.max(1, regions.length));
@@ -119,7 +122,7 @@ function sizeTolerance({ config, regions }: ClusterInfo, mostPeers: number): num
   return Math.floor(Math.max(average, (average * mostPeers * SIZE_TOLERANCE_PERMILLE) / 1_000));
 }
 
-/** Regions with much traffic are led from different stores. */
+/** Spreads the leaders of hot Regions across stores. */
 const balanceHot: BalanceScheduler = (info) => {
   const hot = info.regions.filter((row) => info.flow(row.region.id).hotDegree >= HOT_DEGREE_MIN);
   if (hot.length === 0) return ['rest.no-hot-region'];
@@ -134,7 +137,7 @@ const balanceHot: BalanceScheduler = (info) => {
       const rate = info.flow(row.region.id).opsPerS;
       const to = ranked(info, loads, takesLeaders).find(
         (store) =>
-          // Only if the two stores end up closer to each other than they are.
+          // Transfer only if that narrows the gap between the two stores' loads.
           (loads.get(from) ?? 0) - (loads.get(store) ?? 0) > rate && mayBalanceLeader(info, row, store),
       );
       if (to === undefined) continue;
@@ -149,7 +152,7 @@ const balanceHot: BalanceScheduler = (info) => {
   return ['rest.hot-even'];
 };
 
-/** In the order in which they have their turns. */
+/** Returns the balance schedulers, in the order in which they run. */
 export function balancers(): readonly (readonly [PdSchedulerName, BalanceScheduler])[] {
   return [
     ['hot-region', balanceHot],
@@ -158,7 +161,7 @@ export function balancers(): readonly (readonly [PdSchedulerName, BalanceSchedul
   ];
 }
 
-/** Stores that are `suitable`, emptiest first. */
+/** Returns the `suitable` stores, lowest count first. */
 function ranked(
   info: ClusterInfo,
   counts: ReadonlyMap<StoreId, number>,
@@ -174,7 +177,7 @@ function isFree(info: ClusterInfo, { region }: RegionRow, priority?: Priority): 
   return !info.busy(region.id, priority) && !isInJointConsensus(region);
 }
 
-/** The Region has a replica on `from`. The checks that fail most often come first. */
+/** True if the Region's replica on `from` may move to `to`. The checks that fail most often come first. */
 function mayMove(info: ClusterInfo, row: RegionRow, from: StoreId, to: StoreId): boolean {
   const { region } = row;
   if (peerOnStore(region, to) !== null) return false;

@@ -17,7 +17,7 @@ import type { Flow } from './region-flow.ts';
 import type { LimitKind, StoreFacts } from './store-book.ts';
 import { EMPTY_MIB } from './store-book.ts';
 
-/** What a scheduler or checker wants to be done. */
+/** An operator that a scheduler or checker proposes. */
 export interface Proposal {
   readonly kind: OperatorKind;
   readonly region: RegionId;
@@ -25,7 +25,7 @@ export interface Proposal {
   readonly says: OperatorStatement;
 }
 
-/** What is to be done, or why nothing is. */
+/** The result of a scheduler or checker: a proposed operator, or the reason that it has none. */
 export type Advice = Proposal | PdIdleReason;
 
 export function isProposal(advice: Advice): advice is Proposal {
@@ -35,54 +35,54 @@ export function isProposal(advice: Advice): advice is Proposal {
 /** A replica of a Region, with what PD knows of its store. */
 export interface Member extends Replica, StoreFacts {
   readonly peer: PeerId;
-  /** The leader has reported it as behind. */
+  /** True if the Region's leader reports the replica as lagging. */
   readonly pending: boolean;
 }
 
-/** Everything schedulers and checkers may look at: one moment, nothing to change. */
+/** A read-only view of the cluster at one moment, for schedulers and checkers. */
 export interface ClusterInfo {
   readonly config: PdConfig;
-  /** region-split-size of the stores, MiB; 0: they split nothing by size. */
+  /** The stores' region-split-size in MiB, or 0 if they do not split by size. */
   readonly splitMib: number;
   readonly stores: readonly StoreFacts[];
-  /** Those of them that are being emptied. */
+  /** The stores that are being emptied. */
   readonly leaving: readonly StoreId[];
-  /** In key order. */
+  /** All Regions, in key order. */
   readonly regions: readonly RegionRow[];
   readonly operators: readonly Operator[];
   readonly rules: RulesByKeyRange;
-  /** Counted when it is first asked for: it takes a pass over all Regions. */
+  /** Returns each store's load. It is computed on first use, because it takes a pass over all Regions. */
   load(): Load;
-  /** Which replica serves which rule. */
+  /** Returns the assignment of the Region's replicas to placement rules. */
   fit(row: RegionRow): RegionFit<Member>;
   flow(region: RegionId): Flow;
-  /** It has an operator that one of this priority would not replace; without a priority, any operator. */
+  /** True if the Region has an operator that one of `priority` would not replace. Without `priority`, true for any operator. */
   busy(region: RegionId, priority?: Priority): boolean;
-  /** Whether the store's limit allows a replica of this size; without a size, one of any. */
+  /** True if the store limit allows adding or removing a replica of `sizeMib` now. Without a size, a full-sized replica is assumed. */
   mayChange(kind: LimitKind, store: StoreId, sizeMib?: number): boolean;
-  /** Some store has a disk or a weight, so that scores are more than sizes. */
+  /** True if some store has a disk size or a weight, so that scores differ from plain sizes. */
   readonly isWeighted: boolean;
-  /** The region score with so much more than the store holds now; when omitted, with what is on its way. */
+  /** Returns the store's region score with `deltaMib` added to its current size. The default is the net size of its moves in progress. */
   score(store: StoreId, deltaMib?: number): number;
-  /** What is on its way counts as arrived. */
+  /** True if the store is low on space, counting moves in progress as finished. */
   isLowOnSpace(store: StoreId): boolean;
-  /** µs until PD merges anything after its start. */
+  /** The time left in which a newly started PD merges nothing, in µs. */
   readonly startedLeftUs: number;
-  /** µs until a Region that was split may be merged. */
+  /** Returns the time left until a recently split Region may be merged, in µs. */
   splitLeftUs(region: RegionId): number;
 }
 
-/** MiB as PD counts them: whole ones, and one for an empty Region. */
+/** Returns a Region's size as PD counts it: in whole MiB, and at least 1. */
 export function sizeOf({ bytes }: RegionRow): number {
   return Math.max(EMPTY_MIB, Math.floor(bytes / MIB));
 }
 
-/** Peers, leaders and MiB of each store, with what operators under way are about to change. */
+/** Each store's peers, leaders and MiB, including the expected effects of running operators. */
 export class Load {
   readonly leaders = new Map<StoreId, number>();
   readonly peers = new Map<StoreId, number>();
   readonly sizes = new Map<StoreId, number>();
-  /** MiB on their way to (or from) a store. */
+  /** The net MiB that running operators are moving to each store. Negative if more is leaving. */
   readonly moving = new Map<StoreId, number>();
 
   constructor(info: Pick<ClusterInfo, 'stores' | 'regions' | 'operators'>) {
@@ -126,7 +126,10 @@ function add(counts: Map<StoreId, number>, store: StoreId, by: number): void {
   if (count !== undefined) counts.set(store, count + by);
 }
 
-/** Where replicas are equally well placed, those are kept that answer, stay and are not behind; then the leader, then those on emptier stores. */
+/**
+ * Fits a Region's replicas to its placement rules. Among equally well placed replicas, it prefers those that are up, staying and caught up,
+ * then the leader, then those on emptier stores.
+ */
 export function fitOf(info: ClusterInfo, row: RegionRow): RegionFit<Member> {
   const rules = rulesForRange(info.rules, row.region);
   const members = row.region.peers.map((peer): Member => {
@@ -153,7 +156,7 @@ export function fitOf(info: ClusterInfo, row: RegionRow): RegionFit<Member> {
   );
 }
 
-/** One that has not announced itself. */
+/** The facts assumed for a store that has not registered. */
 const UNKNOWN_STORE = {
   zone: '',
   labels: {},
@@ -163,13 +166,13 @@ const UNKNOWN_STORE = {
   slowScore: 1,
 } as const;
 
-/** The replica on a store, where a rule needs it. */
+/** Returns the replica on `store` if a placement rule needs it, or else undefined. */
 export function memberOn({ fits }: RegionFit<Member>, store: StoreId): Member | undefined {
   for (const { replicas } of fits) for (const each of replicas) if (each.store === store) return each;
   return undefined;
 }
 
-/** Peers that are neither behind nor on a store without heartbeats. */
+/** True if the Region has a leader and no lagging peers, and all its stores are up. */
 export function isHealthy(info: ClusterInfo, row: RegionRow): boolean {
   return (
     row.leaderStore !== 0 &&
@@ -186,12 +189,12 @@ export function stateOf(info: ClusterInfo, store: StoreId): StoreFacts['state'] 
   return factsOf(info, store)?.state ?? 'down';
 }
 
-/** Whether a replica of the Region lies on a store that is being emptied. */
+/** True if the Region has a replica on a store that is being emptied. */
 export function touchesLeaving({ leaving }: ClusterInfo, { region }: RegionRow): boolean {
   return leaving.some((store) => peerOnStore(region, store) !== null);
 }
 
-/** It is there and stays. */
+/** True if the store can receive replicas: it is up and is not being emptied. */
 export function takesReplicas({ state, leaving }: StoreFacts): boolean {
   return state === 'up' && !leaving;
 }
@@ -200,13 +203,15 @@ export function takesLeaders(facts: StoreFacts): boolean {
   return takesReplicas(facts) && !facts.evicted && !isTiFlash(facts);
 }
 
-/** Whether a store takes leaders, and the Region's rules allow it one. A Region that is yet to be split has no rules. */
+/**
+ * True if the store accepts leaders and the Region's placement rules allow a leader there. A Region that must first be split has no rules.
+ */
 export function mayLead(list: RulesByKeyRange, region: Region, facts: StoreFacts): boolean {
   const rules = rulesForRange(list, region);
   return takesLeaders(facts) && (rules.length === 0 || allowsLeader(rules, facts));
 }
 
-/** Whether leadership of the Region may go to `store`. */
+/** True if the Region's leadership may be transferred to `store`. */
 export function canLead(info: ClusterInfo, row: RegionRow, store: StoreId): boolean {
   const facts = factsOf(info, store);
   const peer = peerOnStore(row.region, store);
@@ -220,7 +225,7 @@ export function canLead(info: ClusterInfo, row: RegionRow, store: StoreId): bool
   );
 }
 
-/** Balancing moves a leader only where the Region fits its rules no worse. */
+/** True if balancing may transfer the leader to `store`: the Region must fit its placement rules no worse afterwards. */
 export function mayBalanceLeader(info: ClusterInfo, row: RegionRow, store: StoreId): boolean {
   if (!canLead(info, row, store)) return false;
   const fit = info.fit(row);

@@ -12,26 +12,26 @@ export interface StoreRecord {
   readonly store: StoreId;
   readonly process: ProcessId;
   readonly zone: string;
-  /** Beside its zone. */
+  /** The store's labels other than its zone. */
   readonly labels?: Labels | undefined;
-  /** The first process that listened at its address; absent: the address is new. */
+  /** The first process that listened at the store's address. Absent if the address is new. */
   readonly address?: ProcessId | undefined;
   readonly disk?: DiskSpec | undefined;
   readonly regionWeight?: number | undefined;
   readonly limits?: StoreLimits | undefined;
-  /** `store delete` has lifted its limit on removals. */
+  /** True if `store delete` has lifted the store's limit on removing peers. */
   readonly isLifted?: boolean;
-  /** It had been silent for max-store-down-time when the run began, and has not been heard of since. */
+  /** True if the store had been down for max-store-down-time when the run began, and has sent no heartbeat since. */
   readonly wasDown?: boolean | undefined;
-  /** It is being emptied, or is gone for good; absent: it serves. */
+  /** `offline` while the store is being emptied, and `tombstone` once it is removed. Absent while it is in service. */
   readonly leaving?: 'offline' | 'tombstone';
-  /** An unsafe recovery made it Tombstone: Regions may still name it. */
+  /** True if an unsafe recovery made the store Tombstone. Regions may still list peers on it. */
   readonly failed?: true;
-  /** It holds learners of all Regions and nothing else: a rule of its own places them. */
+  /** True if the store holds only learners, one of every Region, placed by a separate rule. */
   readonly learners?: true;
 }
 
-/** What people have set while the cluster runs. */
+/** The scheduling configuration that administrators have set at run time. */
 export interface Schedule {
   readonly schedulers: readonly PdSchedulerName[];
   /** Stores to be kept free of leaders (evict-leader-scheduler). */
@@ -42,11 +42,11 @@ export interface Schedule {
 export interface SafePoint {
   readonly service: string;
   readonly ts: Ts;
-  /** PD's wall clock, ms; the entry no longer counts after this. */
+  /** The time after which the safe point no longer counts, in ms on PD's wall clock. */
   readonly expiresAtMs: number;
 }
 
-/** What PD appends to its disk. Frozen. */
+/** An immutable record that PD persists. */
 export type PdWork =
   | { readonly kind: 'pd.save-window'; readonly boundMs: number }
   | { readonly kind: 'pd.save-ids'; readonly regionBound: RegionId; readonly peerBound: number }
@@ -57,19 +57,20 @@ export type PdWork =
   | { readonly kind: 'pd.save-gc-safe-point'; readonly ts: Ts }
   | { readonly kind: 'pd.save-schedule'; readonly schedule: Schedule };
 
-/** Everything a restarted PD knows: only what `written` has confirmed. */
+/** PD's durable state, which is all that a restarted PD knows. It holds only completed writes. */
 export class PdDisk {
   /** Upper bound of the timestamp window, ms. */
   savedMs = 0;
-  /** Ids below these may have been given out. */
+  /** The durable bound of Region ids: any id below it may have been allocated. */
   regionBound: RegionId;
+  /** The durable bound of peer ids. */
   peerBound: number;
   regions = new RegionTable<{ readonly region: Region }>();
   stores = new Map<StoreId, StoreRecord>();
   safePoints = new Map<string, SafePoint>();
-  /** Null: nobody has set anything. */
+  /** The scheduling configuration set at run time, or null if none was set. */
   schedule: Schedule | null = null;
-  /** Of versions at or below it, older ones may be gone. */
+  /** The cluster's GC safe point. Versions that were overwritten at or before it may have been collected. */
   gcSafePoint = TS_ZERO;
 
   constructor(firstRegionId: RegionId, firstPeerId: number) {
@@ -123,11 +124,11 @@ export function isPdWork(work: QueuedWork): work is PdWork {
   return work.kind.startsWith('pd.save-');
 }
 
-/** What PD knows at the start of a cluster that has been running before. */
+/** PD's initial knowledge of a cluster that was already running before the simulation starts. */
 export interface Known {
   readonly stores: readonly StoreRecord[];
   readonly replicas: number;
-  /** What the last heartbeat of each Region said, in the order of the Regions. */
+  /** The contents of each Region's last heartbeat, in the order of the Regions. */
   readonly reports: readonly {
     readonly bytes: number;
     readonly keys: number;

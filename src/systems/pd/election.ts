@@ -7,18 +7,18 @@ import type { ActorContext, Timer } from '../../sim/actor.ts';
 import type { EtcdCompare, EtcdKeyValue, EtcdRequest, EtcdResponse } from '../etcd/msg.ts';
 import type { PdWork } from './disk.ts';
 
-/** Where a member is in the race for leadership. */
+/** A member's phase in the leader election. */
 type Phase = 'watching' | 'granting' | 'campaigning' | 'loading' | 'leading';
 
-/** Why something was asked of etcd: what to do with the answer. */
+/** The purpose of a pending etcd request, which determines how its response is handled. */
 type Purpose =
   | { readonly for: 'look' | 'grant' | 'keep-alive'; readonly askedUs: number }
   | { readonly for: 'campaign' | 'load' | 'revoke' | 'clear' }
   | { readonly for: 'save'; readonly work: PdWork; readonly reign: number; readonly askedUs: number };
 
-/** What the rest of the member must know. */
+/** An event of the election that the PD member must handle. */
 export type ElectionNews =
-  /** It leads, and this is what its predecessors have saved. */
+  /** This member was elected. `saved` is the state that earlier leaders saved. */
   | { readonly type: 'elected'; readonly saved: readonly PdWork[] }
   | { readonly type: 'saved'; readonly work: PdWork; readonly revision: number }
   | { readonly type: 'lost'; readonly reason: StepDownReason };
@@ -30,31 +30,31 @@ export interface ElectionTimer extends Timer {
 
 export interface ElectionOptions {
   readonly process: ProcessId;
-  /** A process of its own, or this one: then etcd is inside PD. */
+  /** The etcd process. If it equals `process`, etcd is embedded in PD. */
   readonly etcd: ProcessId;
-  /** pd.leader-lease, µs. */
+  /** The TTL of the leader's lease, in µs (pd.leader-lease). */
   readonly leaseUs: number;
   readonly rules: RuleSet;
 }
 
 const LEADER_KEY = '/pd/leader';
 const DATA_PREFIX = '/pd/data/';
-/** A connection to etcd that broke is tried again after this long. */
+/** The delay before a broken connection to etcd, or a failed campaign, is retried. */
 const ETCD_RETRY_US = 200_000;
 const WATCH = 1;
 
 /**
- * The leadership of one PD member: the leader key in etcd, held under a lease. What the leader saves goes to etcd, too,
- * and only while the key is still the one it created (R-TSO-SAVE-GUARDED).
+ * One PD member's part in the leader election. The leader holds a key in etcd under a lease. It also saves its state in etcd, on the
+ * condition that the key is still the one it created (R-TSO-SAVE-GUARDED).
  *
  *     watching ──key gone──▶ granting ──lease──▶ campaigning ──key is mine──▶ loading ──data──▶ leading
  *        ▲  ▲                                         │ somebody else's                          │
  *        │  └─────────────────────────────────────────┘                                          │
  *        └────── lease ran out, lease or key gone, resigned ─────────────────────────────────────┘
  *
- * The lease is counted from when its renewal was asked for, so a member's own view of it ends before etcd's.
+ * The lease is timed from when its renewal was requested, so it expires for the member before it does in etcd.
  *
- * Where etcd is inside PD, a member campaigns only while it leads etcd, too (pd: server/server.go, leaderLoop).
+ * If etcd is embedded in PD, a member campaigns only while it also leads etcd (pd: server/server.go, leaderLoop).
  */
 export class Election {
   private readonly options: ElectionOptions;
@@ -66,7 +66,7 @@ export class Election {
   private restUntilUs = 0;
   private lastId = 0;
   private pending = new Map<number, Purpose>();
-  /** Always where etcd is a process of its own. */
+  /** True if this member may campaign. Always true if etcd is a separate process. */
   private mayLeadNow: boolean;
 
   constructor(options: ElectionOptions) {
@@ -74,7 +74,7 @@ export class Election {
     this.mayLeadNow = !this.isInside;
   }
 
-  /** False where etcd is inside PD and led by another member. */
+  /** True unless etcd is embedded in PD and this member does not lead it. */
   get mayLead(): boolean {
     return this.mayLeadNow;
   }
@@ -83,13 +83,13 @@ export class Election {
     return this.options.etcd === this.options.process;
   }
 
-  /** Where etcd is inside PD: this member leads etcd from now on, or does no more. */
+  /** Records whether this member now leads the embedded etcd. */
   onEtcdLed(here: boolean, ctx: ActorContext): void {
     this.mayLeadNow = here;
     if (here && this.phase === 'watching') this.look(ctx);
   }
 
-  /** The timestamp window that was to be saved has not been for so long that the leader gives up. */
+  /** True if a save of the timestamp window has been pending for `timeoutUs`, so that the leader must step down. */
   failedToSave(nowUs: number, timeoutUs: number): boolean {
     for (const purpose of this.pending.values())
       if (purpose.for === 'save' && purpose.reign === this.created && purpose.work.kind === 'pd.save-window')
@@ -97,7 +97,7 @@ export class Election {
     return false;
   }
 
-  /** Who leads as far as this member knows, '' when nobody does. */
+  /** The leader as far as this member knows, or '' if it knows none. */
   get leader(): ProcessId {
     return this.leaderNow;
   }
@@ -106,17 +106,17 @@ export class Election {
     return this.phase === 'leading';
   }
 
-  /** Own monotonic time until which nobody else can have been elected, µs. */
+  /** The end of the lease, in µs on this member's monotonic clock. No other member can be elected before then. */
   get leaseUntilUs(): number {
     return this.leaseUntil;
   }
 
-  /** When that lease ends by this member's clock; null if it holds another. */
+  /** Returns the end of `lease` on this member's clock, or null if it is not the member's current lease. */
   endOf(lease: number): number | null {
     return lease === this.lease ? this.leaseUntil : null;
   }
 
-  /** Revision of the newest election it won; 0 before the first. */
+  /** The etcd revision of the last election that this member won, or 0. */
   get revision(): number {
     return this.created;
   }
@@ -126,7 +126,10 @@ export class Election {
     this.look(ctx);
   }
 
-  /** Keeps what the leader knows. The window's guard is a rule; everything else always has it. */
+  /**
+   * Saves `work` in etcd, on the condition that the leader key is still this member's. Without R-TSO-SAVE-GUARDED, the timestamp window is
+   * saved unconditionally.
+   */
   save(work: PdWork, bytes: number, ctx: ActorContext): void {
     const guarded = work.kind !== 'pd.save-window' || ruleOn(this.options.rules, 'R-TSO-SAVE-GUARDED');
     const mine: EtcdCompare = { target: 'create', key: LEADER_KEY, op: '=', revision: this.created };
@@ -136,19 +139,19 @@ export class Election {
     this.ask({ kind: 'etcd.txn', bytes: 64 + bytes, id, compares, success: [put], failure: [] }, ctx);
   }
 
-  /** Gives leadership up: the key goes with the lease, and the others come first for the length of a lease. */
+  /** Resigns by revoking the lease, which deletes the leader key. This member then waits one lease period, so that another can win. */
   resign(ctx: ActorContext): void {
     this.restUntilUs = ctx.monotonicUs() + this.options.leaseUs;
     this.revoke(ctx);
   }
 
-  /** Forgets its reign. Saves under way may still be told. */
+  /** Ends this member's leadership. Saves in flight may still be reported as completed. */
   stepDown(ctx: ActorContext): void {
     if (this.isInside) this.revoke(ctx);
     this.phase = 'watching';
     this.lease = 0;
     this.leaseUntil = 0;
-    // Whoever asks must not be sent back here while etcd cannot say who leads.
+    // Clients must not be redirected to this member while etcd cannot name the leader.
     if (this.leaderNow === this.options.process) this.leaderNow = '';
     for (const [id, purpose] of this.pending) if (purpose.for !== 'save') this.pending.delete(id);
     this.look(ctx);
@@ -213,7 +216,7 @@ export class Election {
     }
   }
 
-  /** The line to etcd broke: what was asked may or may not have been done, and will not be answered. */
+  /** Handles a broken connection to etcd. Pending requests may or may not have taken effect, and will get no response. */
   onDisconnected(ctx: ActorContext): void {
     for (const [id, purpose] of this.pending) if (purpose.for !== 'save') this.pending.delete(id);
     this.arm('pd.etcd-retry', ETCD_RETRY_US, ctx);
@@ -263,7 +266,10 @@ export class Election {
     return null;
   }
 
-  /** A former life of this member led: nobody has to wait for that lease (pd: pkg/member/member.go, CheckLeader). */
+  /**
+   * Deletes a leader key left from this member's earlier leadership, so that no one waits for its lease (pd: pkg/member/member.go,
+   * CheckLeader).
+   */
   private clearOwnKey(ctx: ActorContext): void {
     if (this.phase !== 'watching') return;
     const own: EtcdCompare = { target: 'value', key: LEADER_KEY, op: '=', value: this.options.process };
@@ -351,7 +357,7 @@ export class Election {
   }
 }
 
-/** Numbers are padded: etcd gives keys in order, and Regions are taken in as they were created. */
+/** Returns the etcd key for a record. Ids are zero-padded, so that etcd's key order loads Regions in order of creation. */
 function keyOf(work: PdWork): string {
   switch (work.kind) {
     case 'pd.save-window':

@@ -5,11 +5,14 @@ import type { Advice, ClusterInfo } from './cluster-info.ts';
 import { canLead } from './cluster-info.ts';
 import type { RegionRow } from './operators.ts';
 
-/** Keeps a store free of leaders: each chooses among the other replicas that can lead (pd: pkg/schedule/schedulers/evict_leader.go). */
+/**
+ * Proposes to transfer one leader off `store`. The leader chooses among the other replicas that can lead (pd:
+ * pkg/schedule/schedulers/evict_leader.go).
+ */
 export function evictLeader(store: StoreId, info: ClusterInfo, pick: (count: number) => number): Advice {
   const led = info.regions.filter((row) => row.leaderStore === store);
   if (led.length === 0) return ['rest.no-leaders-left', store];
-  // A move may need the very leader that hangs, so an eviction does not wait for it (tikv#17363).
+  // A running move may depend on the stuck leader, so an eviction replaces it instead of waiting (tikv#17363).
   const free = led.filter(({ region }) => !info.busy(region.id, PRIORITY.urgent));
   const [busy] = led;
   if (free.length === 0 && busy !== undefined) return ['rest.busy', busy.region.id];
@@ -27,17 +30,22 @@ export function evictLeader(store: StoreId, info: ClusterInfo, pick: (count: num
   };
 }
 
-/** From this score on a store counts as slow; at the other its leaders go, if it is the only slow one. */
+/** The slow score from which a store counts as slow. */
 const SLOW_SCORE = 80;
+/** The slow score at which a store's leaders are evicted, if it is the only slow store. */
 const EVICT_SCORE = 100;
 
-/** The store that evict-slow-store keeps free of leaders, and since when (monotonic µs) it has been quick again; null: it is slow. */
+/** The store that evict-slow-store keeps free of leaders. */
 export interface SlowStore {
   readonly store: StoreId;
+  /** The time at which the store stopped being slow (monotonic µs), or null while it is slow. */
   readonly quickSinceUs: number | null;
 }
 
-/** Which store is too slow to lead, after what the stores say of themselves (pd: pkg/schedule/schedulers/evict_slow_store.go). */
+/**
+ * Returns the store whose leaders are to be evicted, given the stores' slow scores, or null (pd:
+ * pkg/schedule/schedulers/evict_slow_store.go).
+ */
 export function slowStoreAfter(
   before: SlowStore | null,
   { stores, config }: Pick<ClusterInfo, 'stores' | 'config'>,

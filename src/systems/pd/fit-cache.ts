@@ -4,8 +4,8 @@ import type { Member } from './cluster-info.ts';
 import type { RegionRow } from './operators.ts';
 
 /**
- * Most Regions are the same in every round, and fitting them again took half of a large run. The cache is no state of PD: an entry is
- * used only while everything that it was computed from is unchanged, so keyframes need not hold it.
+ * Caches each Region's fit. Most Regions do not change between rounds, and refitting them took half the time of a large run. The cache is
+ * not part of PD's state: an entry is used only while all its inputs are unchanged, so keyframes need not hold it.
  */
 const FITS = new WeakMap<Region, Entry>();
 
@@ -14,7 +14,10 @@ interface Entry extends Pick<RegionRow, 'leaderStore' | 'pending'> {
   readonly fit: RegionFit<Member>;
 }
 
-/** `circumstances` spells out the stores and the rules. Which replica is surplus also depends on the stores' sizes, so such a fit is not kept. */
+/**
+ * Returns the Region's fit, from the cache if it is valid. `circumstances` encodes the stores and the rules. A fit with surplus replicas is
+ * not cached, because it also depends on the stores' sizes.
+ */
 export function cachedFit(
   row: RegionRow,
   circumstances: string,

@@ -16,16 +16,16 @@ import { SafePoints } from './safe-points.ts';
 
 const SAFE_POINT_BYTES = 40;
 
-/** Which PD it is. */
+/** Identifies a PD member by its process and cluster. */
 export interface PdPlace {
   readonly pd: ProcessId;
   readonly cluster: ClusterName;
 }
 
-/** PD's part in garbage collection: it takes the safe points of services, moves the cluster's safe point, and tells it to the stores. */
+/** PD's part of garbage collection: it records service safe points, advances the cluster's safe point, and serves it to the stores. */
 export class GcService {
   private safePoints: SafePoints;
-  /** The durable one. */
+  /** The cluster's GC safe point, as last persisted. */
   gcSafePoint: Ts;
 
   constructor(
@@ -37,12 +37,12 @@ export class GcService {
     this.gcSafePoint = disk.gcSafePoint;
   }
 
-  /** After a crash or an election. */
+  /** Returns a new service that starts from `disk`, after a crash or an election. */
   anew(disk: PdDisk): GcService {
     return new GcService(disk, this.place, this.worker.afterCrash());
   }
 
-  /** The services that hold the safe point back. */
+  /** Returns the live service safe points, which hold back the cluster's safe point. */
   services(nowMs: number): SafePoint[] {
     return this.safePoints.services(nowMs);
   }
@@ -82,7 +82,7 @@ export class GcService {
     ctx.send(from, response);
   }
 
-  /** Its own entry goes first: it holds back whoever asks for an older safe point from now on. */
+  /** Runs one GC round. The worker first sets its own service safe point, so that later requests for an older safe point are refused. */
   onTimer(timer: GcTimer, ctx: ActorContext): void {
     if (!this.worker.isCurrent(timer)) return;
     this.worker.arm(ctx);
@@ -96,7 +96,7 @@ export class GcService {
     if (ts > this.gcSafePoint) save({ kind: 'pd.save-gc-safe-point', ts }, ctx);
   }
 
-  /** The cluster's safe point is durable. */
+  /** Publishes the cluster's new safe point once it is durable. */
   onSaved(ts: Ts, ctx: ActorContext): void {
     this.gcSafePoint = ts;
     ctx.trace({ kind: 'pd.gc-safe-point', ...this.place, ts });

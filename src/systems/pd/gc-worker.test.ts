@@ -28,7 +28,7 @@ class Bench extends PdBench {
     return answer;
   }
 
-  /** What a store is told, in ms. */
+  /** Returns the safe point that PD sends to a store, in ms. */
   safePointMs(oldestLock: Ts = TS_MAX): number {
     const answer = this.call('store-1', { kind: 'pd.get-gc-safe-point', store: 1, oldestLock });
     return physicalMs((answer as GetGcSafePointResponse).ts);

@@ -7,15 +7,15 @@ import type { GetGcSafePoint } from './msg.ts';
 
 export interface GcTimer {
   readonly kind: 'pd.gc';
-  /** Rounds are numbered: those of a former time as leader end. */
+  /** The number of the worker's start that set this timer. Timers from an earlier time as leader are ignored. */
   readonly round: number;
 }
 
-/** The worker's own entry among the service safe points: it never expires. */
+/** The name of the GC worker's own service safe point, which never expires. */
 export const GC_WORKER = 'gc_worker';
 export const GC_WORKER_TTL_US = 1_000_000_000_000_000;
 
-/** What a store said of its locks, and when (monotonic µs). */
+/** A store's oldest lock, and the time of its report (monotonic µs). */
 interface LockReport {
   readonly oldestLock: Ts;
   readonly atUs: number;
@@ -26,8 +26,8 @@ interface LockReport {
  *
  *     every run:  now − life time ──▶ smallest live service safe point ──▶ below every lock ──▶ saved ──▶ stores poll it
  *
- * The real worker resolves locks that are older than the new safe point, for nobody must ask for the outcome of a transaction
- * whose records are collected; this one waits until they are gone.
+ * No lock may be older than the safe point, because its transaction's outcome could no longer be looked up. The real worker resolves such
+ * locks, and this one waits until they are gone.
  */
 export class GcWorker {
   private readonly config: PdConfig;
@@ -56,18 +56,21 @@ export class GcWorker {
     this.locks.set(store, { oldestLock, atUs: ctx.monotonicUs() });
   }
 
-  /** Versions replaced before this are old enough; TS_ZERO while the cluster is younger than that. */
+  /** Returns the safe point that the GC life time allows, or TS_ZERO while the cluster is younger than that. */
   wanted(ctx: ActorContext): Ts {
     const ms = ctx.wallMs() - Math.ceil(this.config.gcLifeTimeUs / 1_000);
     return ms <= 0 ? TS_ZERO : composeTs(ms, 0);
   }
 
-  /** How far the safe point may go from `now` on, given the smallest safe point of a service. */
+  /**
+   * Returns the new safe point: at most the lowest service safe point `services` and below every lock, but never below the current one,
+   * `now`.
+   */
   allowed(now: Ts, services: Ts, ctx: ActorContext): Ts {
     const since = ctx.monotonicUs() - this.config.storeDisconnectedUs;
     let limit = services;
     for (const { oldestLock, atUs } of this.locks.values()) {
-      // The locks of a store that is gone stand on other stores, too.
+      // Ignore a disconnected store's report, because other stores have replicas of its locks.
       if (oldestLock !== TS_MAX && atUs >= since) limit = minTs(limit, (oldestLock - 1) as Ts);
     }
     ctx.sometimes('gc.held-by-lock', limit < services);

@@ -7,8 +7,8 @@ export interface IdRange {
 }
 
 /**
- * Gives out Region and peer ids, each once, also across crashes: an id is given only below a bound that is
- * durable, and whoever starts again starts at that bound. The next bound is saved when half of a step is left.
+ * Allocates Region and peer ids that are unique even across crashes. An id is allocated only below a durable bound, and a restarted PD
+ * starts at that bound. The next bound is saved when half of a step is left.
  */
 export class IdAllocator {
   private nextRegion: RegionId;
@@ -16,11 +16,12 @@ export class IdAllocator {
   private regionBound: RegionId;
   private peerBound: PeerId;
   private saving = false;
-  /** What the newest request that had to wait needs. */
+  /** The number of Region ids that the last waiting request needs, or 0. */
   private shortOfRegions = 0;
+  /** The number of peer ids that the last waiting request needs, or 0. */
   private shortOfPeers = 0;
 
-  /** The bounds found on disk: everything below may have been given out. It never gives out the `reserved` Region ids. */
+  /** Starts at the bounds found on disk, below which any id may be in use. The `reserved` Region ids are never allocated. */
   constructor(
     regionBound: RegionId,
     peerBound: PeerId,
@@ -32,7 +33,7 @@ export class IdAllocator {
     this.peerBound = peerBound;
   }
 
-  /** Bounds to save now, `step` Region ids ahead, or null. Call after every use. */
+  /** Returns new bounds to save, `step` Region ids ahead, or null if no save is needed now. Call this after every allocation. */
   wanted(step: number): { readonly regionBound: RegionId; readonly peerBound: PeerId } | null {
     const regionsNeeded = Math.max(step / 2, this.shortOfRegions);
     const peersNeeded = Math.max(step / 2, this.shortOfPeers);
@@ -40,7 +41,7 @@ export class IdAllocator {
       this.regionBound - this.nextRegion < regionsNeeded || this.peerBound - this.nextPeer < peersNeeded;
     if (this.saving || !low) return null;
     this.saving = true;
-    // Never below what is durable already, and peers go faster than Regions: each Region takes one per replica.
+    // The bounds never decrease. Peer ids are used up faster, because each Region takes one per replica.
     return {
       regionBound: Math.max(this.regionBound, this.nextRegion + step + this.shortOfRegions),
       peerBound: Math.max(this.peerBound, this.nextPeer + 4 * step + this.shortOfPeers),
@@ -53,7 +54,7 @@ export class IdAllocator {
     this.peerBound = peerBound;
   }
 
-  /** Ids for `count` Regions of `replicas` peers each, or null until the next bound is saved. */
+  /** Allocates ids for `count` Regions of `replicas` peers each. Returns null if the next bound must be saved first. */
   allocate(
     count: number,
     replicas: number,
@@ -78,7 +79,7 @@ export class IdAllocator {
     return ids;
   }
 
-  /** One peer id for a new replica, or null until the next bound is saved. */
+  /** Allocates one peer id. Returns null if the next bound must be saved first. */
   allocatePeer(): PeerId | null {
     return this.nextPeer < this.peerBound ? this.nextPeer++ : null;
   }

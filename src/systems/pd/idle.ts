@@ -11,10 +11,10 @@ import type { Around, Picture } from './picture.ts';
 import { checkRules } from './rule-checker.ts';
 import type { Emptying } from './store-registry.ts';
 
-/** Who does nothing, and why. */
+/** The name of an idle scheduler or checker, and the reason that it is idle. */
 export type Idle = readonly [scheduler: string, reason: PdIdleReason];
 
-/** Why each scheduler that is on does nothing now; those that would do something are left out. */
+/** Returns the enabled schedulers that have nothing to propose now, each with its reason. */
 export function idleSchedulers(picture: Picture, around: Around, nowUs: number): readonly Idle[] {
   const info = picture.info(around, nowUs);
   const first = (): number => 0;
@@ -27,7 +27,7 @@ export function idleSchedulers(picture: Picture, around: Around, nowUs: number):
   return resting(advice);
 }
 
-/** Why the checkers leave a Region as it is: its replicas, and its borders. */
+/** Returns why the rule checker and the merge checker propose nothing for a Region. */
 export function idleCheckers(
   region: RegionId,
   picture: Picture,
@@ -48,12 +48,14 @@ export function idleCheckers(
   ]);
 }
 
-/** An Offline store that is not getting emptier; `reason` is null where PD is trying. */
+/** An Offline store that is not losing replicas. `reason` is null if PD is still trying to move them. */
 export interface Stalled extends Emptying {
   readonly reason: PdIdleReason | null;
 }
 
-/** Those that have lost no replica for as long as a step of an operator may take, and those whose replicas no store can take. */
+/**
+ * Returns the Offline stores that have lost no replica within the timeout of an operator step, or whose replicas no other store can take.
+ */
 export function stalledStores(
   offline: readonly Emptying[],
   picture: Picture,
@@ -76,8 +78,8 @@ export function stalledStores(
 }
 
 /**
- * Why the rule checker can do nothing more: for the stores that are leaving, or without any, for all Regions. Null if it has work under
- * way, has none at all, or only waits for a store limit.
+ * Returns why the rule checker is stuck on the Regions of Offline stores, or on any Region if there are none. Returns null if the checker
+ * has work in progress, has nothing to do, or only waits for a store limit.
  */
 export function obstacleOf(picture: Picture, around: Around, nowUs: number): PdIdleReason | null {
   const info = picture.info(around, nowUs);

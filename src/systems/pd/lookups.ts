@@ -9,7 +9,7 @@ import { ANSWER_BYTES, ROUTE_BYTES } from './msg.ts';
 import { storesOf } from './region-service.ts';
 import type { PdState } from './state.ts';
 
-/** Answers to the requests that only read what PD knows. */
+/** Responses to the requests that only read PD's state. */
 
 export function getStores(state: PdState): GetStoresResponse {
   const stores = state.stores.all().map(({ store, zone }) => ({ store, zone }));
@@ -37,7 +37,7 @@ export function scanRegions(state: PdState, request: ScanRegions, withLabels: bo
   };
 }
 
-/** A peer without a leader asks whether its Region still counts on it (raftstore.max-leader-missing-duration). */
+/** Answers a leaderless peer that asks whether it is still a member of its Region (raftstore.max-leader-missing-duration). */
 export function validatePeer(state: PdState, request: ValidatePeer): ValidatePeerResponse {
   return {
     kind: 'pd.validate-peer-response',

@@ -9,15 +9,15 @@ import type { Advice, ClusterInfo } from './cluster-info.ts';
 import { sizeOf, stateOf } from './cluster-info.ts';
 import type { RegionRow } from './operators.ts';
 
-/** A target may be this large, or four times what a Region may have: larger ones take too long. */
+/** A merge target may be as large as 500 MiB or four maximum-size Regions, whichever is more. Merging into a larger one takes too long. */
 const TARGET_MAX_MIB = 500;
 const TARGET_MAX_REGIONS = 4;
-/** TiKV derives region-split-keys from region-split-size. */
+/** The keys per MiB with which TiKV derives region-split-keys from region-split-size. */
 const KEYS_PER_MIB = 10_000;
 
 /**
- * Small neighbours become one (pd: pkg/schedule/checker/merge_checker.go). What was split lately stays split; what was merged may
- * be merged again at once. The source's replicas move to the stores of the target first.
+ * Proposes to merge a small Region into a neighbour (pd: pkg/schedule/checker/merge_checker.go). A recently split Region is not merged, but
+ * a merged Region may be merged again at once. The source's replicas first move to the target's stores.
  */
 export function checkMerge(row: RegionRow, info: ClusterInfo): Advice {
   const { region } = row;
@@ -51,21 +51,21 @@ function whyNotMerge(row: RegionRow, info: ClusterInfo): PdIdleReason | null {
   if (info.startedLeftUs > 0) return ['rest.pd-started', info.startedLeftUs];
   if (info.splitLeftUs(id) > 0) return ['rest.split-lately', id, info.splitLeftUs(id)];
   if (row.leaderStore === 0) return ['rest.no-leader', id];
-  // PD hears of whole MiB. Stories with limits below that count bytes.
+  // Real PD sees sizes in whole MiB. Smaller Regions are compared in bytes, for stories with limits below 1 MiB.
   const bytes = row.bytes < MIB ? row.bytes : sizeOf(row) * MIB;
   if (bytes > maxMergeRegionBytes || row.keys > maxMergeRegionKeys)
     return ['rest.too-large', id, sizeOf(row), row.keys];
   return whyUnfit(row, info);
 }
 
-/** Why `target` cannot take its neighbour `row`. */
+/** Returns why the Region `row` cannot be merged into its neighbour `target`, or null if it can. */
 function whyNotInto(target: RegionRow, row: RegionRow, info: ClusterInfo): PdIdleReason | null {
   const { id, peers } = target.region;
   if (info.splitLeftUs(id) > 0) return ['rest.split-lately', id, info.splitLeftUs(id)];
   if (rulesForRange(info.rules, target.region) !== rulesForRange(info.rules, row.region))
     return ['rest.other-rules', id];
   if (!info.config.crossTableMerge && tableOf(target) !== tableOf(row)) return ['rest.other-table', id];
-  // Else the source would bring a replica to a store that is being emptied.
+  // The merge would move a replica of the source to a store that is being emptied.
   const leaving = peers.find(
     ({ storeId }) => info.leaving.includes(storeId) && peerOnStore(row.region, storeId) === null,
   );
@@ -93,7 +93,7 @@ function whyUnfit(row: RegionRow, info: ClusterInfo): PdIdleReason | null {
   return info.flow(region.id).hotDegree > 0 ? ['rest.hot', region.id] : null;
 }
 
-/** What would be split again must not leave a part that is merged again. */
+/** Returns a reason if the target is too large, or if the merged Region would split again and leave a part small enough to merge again. */
 function whyTooLarge(row: RegionRow, target: RegionRow, info: ClusterInfo): PdIdleReason | null {
   const { splitMib, config } = info;
   const maxMib = Math.floor((splitMib * 3) / 2);

@@ -11,8 +11,9 @@ import type { RecoveryMessage } from './recovery-msg.ts';
 
 export type * from './recovery-msg.ts';
 
-/** The size of an answer of PD, and what each Region or store in it adds. */
+/** The base size of a PD response. */
 export const ANSWER_BYTES = 48;
+/** The size that each Region or store adds to a response. */
 export const ROUTE_BYTES = 120;
 
 /** Messages of the placement driver. Requests carry an `id` that the answer repeats. */
@@ -20,21 +21,21 @@ export const ROUTE_BYTES = 120;
 export interface TsoRequest extends Message {
   readonly kind: 'pd.tso-request';
   readonly id: number;
-  /** How many consecutive timestamps. */
+  /** The number of consecutive timestamps to grant. */
   readonly count: number;
 }
 
-/** The grant is the `count` consecutive logical values ending at `last`. */
+/** PD's response to a timestamp request. It grants the `count` consecutive timestamps that end at `last`. */
 export interface TsoResponse extends Message {
   readonly kind: 'pd.tso-response';
   readonly id: number;
   readonly last: Ts;
   readonly count: number;
-  /** Why nothing was granted; null when it was. */
+  /** The reason that nothing was granted, or null on success. */
   readonly error: NoTimestampReason | null;
 }
 
-/** Sent by a Region's leader on change and every `regionHeartbeatUs`. */
+/** A Region leader's report to PD, sent on each change and every `regionHeartbeatUs`. */
 export interface RegionHeartbeat extends Message {
   readonly kind: 'pd.region-heartbeat';
   readonly region: Region;
@@ -43,9 +44,11 @@ export interface RegionHeartbeat extends Message {
   readonly term: number;
   readonly approximateBytes: number;
   readonly approximateKeys: number;
-  /** What was written and read since the heartbeat before, and how long ago that was. */
+  /** The keys written since the previous heartbeat. */
   readonly keysWritten: number;
+  /** The keys read since the previous heartbeat. */
   readonly keysRead: number;
+  /** The time since the previous heartbeat. */
   readonly intervalUs: number;
   readonly pendingPeers: readonly PeerId[];
 }
@@ -55,25 +58,25 @@ export interface StoreHeartbeat extends Message {
   readonly store: StoreId;
   readonly regionCount: number;
   readonly leaderCount: number;
-  /** How slow its disk is, 1 to 100; absent: 1. */
+  /** The slowness of the store's disk, from 1 to 100. Absent means 1. */
   readonly slowScore?: number;
 }
 
-/** A store announces itself; PD learns which process it is. */
+/** Registers a store with PD, which learns the store's process from this. */
 export interface RegisterStore extends Message {
   readonly kind: 'pd.register-store';
   readonly store: StoreId;
   readonly process: ProcessId;
   readonly zone: string;
-  /** Beside its zone. */
+  /** The store's labels other than its zone. */
   readonly labels?: Labels;
-  /** A real store reports its space with every heartbeat. Here PD works it out from this and the store's replicas. */
+  /** The store's disk. A real store reports its space in every heartbeat. Here PD computes it from this and the store's replicas. */
   readonly disk?: DiskSpec;
-  /** The first process that listened at its address; absent: the address is new. */
+  /** The first process that listened at the store's address. Absent if the address is new. */
   readonly address?: ProcessId | undefined;
-  /** It takes learners only, as stores of columnar replicas do (TiFlash announces itself by the label engine=tiflash). */
+  /** True if the store takes only learners, as a columnar store does. (TiFlash itself is marked by the label engine=tiflash.) */
   readonly learners?: true;
-  /** It has not restarted, and only fears that PD missed it: a label that a person has set stays. */
+  /** True if the store repeats its registration without a restart, in case PD missed it. A label set by an administrator is then kept. */
   readonly again?: true;
 }
 
@@ -90,12 +93,12 @@ export type Step =
   | {
       readonly type: 'transfer-leader';
       readonly toStore: StoreId;
-      /** When given, the leader chooses among these, and `toStore` is only PD's guess. */
+      /** If set, the leader chooses its successor among these stores, and `toStore` is only PD's guess. */
       readonly candidates?: readonly StoreId[];
-      /** When given, anybody but this store will do: it is about to lose its vote. */
+      /** If set, the step is finished once any store other than this one leads. This store is about to lose its vote. */
       readonly awayFrom?: StoreId;
     }
-  /** `splitKeys` encoded; empty asks the store to find the middle of its data. */
+  /** Splits at the encoded `splitKeys`. With no keys, the store splits in the middle of the Region's data. */
   | { readonly type: 'split'; readonly splitKeys: readonly string[] }
   | { readonly type: 'merge'; readonly target: Region }
   | {
@@ -104,23 +107,23 @@ export type Step =
       readonly store: StoreId;
       readonly peer: PeerId;
     }
-  /** Two configurations at once: these become voters, those learners. PD asks for leaving it, too. */
+  /** Enters a joint configuration in which `promote` become voters and `demote` learners. PD also requests leaving it. */
   | { readonly type: 'enter-joint'; readonly promote: readonly Placed[]; readonly demote: readonly Placed[] }
   | { readonly type: 'leave-joint' };
 
-/** A peer and where it is. */
+/** A peer and its store. */
 export interface Placed {
   readonly peer: PeerId;
   readonly store: StoreId;
 }
 
-/** What takes several steps: PD plans them. */
+/** A replica change that takes several steps, which PD plans. */
 export type Order =
   | { readonly type: 'add-peer'; readonly store: StoreId; readonly learner?: true }
   | { readonly type: 'remove-peer'; readonly store: StoreId }
   | { readonly type: 'move-peer'; readonly from: StoreId; readonly to: StoreId };
 
-/** The leader could not do the step (or did it: then the next heartbeat shows it). */
+/** Reports that the leader could not carry out an operator step. Success is not reported: the next heartbeat shows it. */
 export interface OperatorStepFailed extends Message {
   readonly kind: 'pd.operator-step-failed';
   readonly operator: number;
@@ -142,20 +145,20 @@ export interface AskSplitResponse extends Message {
   readonly region: RegionId;
   /** Per new Region: its id and one peer id for each peer of the parent, in the parent's peer order. */
   readonly ids: readonly { readonly regionId: RegionId; readonly peerIds: readonly PeerId[] }[];
-  /** The Region is not what it was: there are no ids. */
+  /** True if PD knows a newer version of the Region, and therefore allocated no ids. */
   readonly stale: boolean;
-  /** An unsafe recovery is under way: there are no ids either. */
+  /** True if an unsafe recovery is in progress, and PD therefore allocated no ids. */
   readonly halted?: boolean;
 }
 
-/** After a split was applied on the leader: both halves, so that routes are fresh at once. */
+/** Reports all Regions that result from a split, once the leader has applied it, so that PD's routes are current at once. */
 export interface ReportSplit extends Message {
   readonly kind: 'pd.report-split';
   readonly regions: readonly Region[];
   readonly leaderStore: StoreId;
 }
 
-/** Which Region holds `key`, and up to `limit − 1` following ones (encoded keys). */
+/** Requests up to `limit` Regions that overlap the range from `startKey` to `endKey` (encoded keys). */
 export interface ScanRegions extends Message {
   readonly kind: 'pd.scan-regions';
   readonly id: number;
@@ -166,7 +169,7 @@ export interface ScanRegions extends Message {
 
 export interface RegionRoute {
   readonly region: Region;
-  /** 0 when PD knows no leader. */
+  /** The store of the Region's leader, or 0 if PD knows none. */
   readonly leaderStore: StoreId;
 }
 
@@ -176,14 +179,14 @@ export interface ScanRegionsResponse extends Message {
   readonly routes: readonly RegionRoute[];
   /** Process of each store in the routes. */
   readonly stores: readonly StoreAddress[];
-  /** Stores that an unsafe recovery gave up; absent without any. */
+  /** The stores that an unsafe recovery removed. Absent if there are none. */
   readonly failed?: readonly StoreId[];
 }
 
-/** `labels` include the zone, and are there only in a cluster with readers. */
+/** A store's address. `labels` includes the zone, and is set only in a cluster with readers. */
 export type StoreAddress = Pick<RegisterStore, 'store' | 'process' | 'address' | 'labels'>;
 
-/** An operator asks (pd-ctl): creates a PD operator. Comes from the pseudo process `console`. */
+/** An administrator's request to create an operator (pd-ctl). It comes from the pseudo process `console`. */
 export interface AdminRequest extends Message {
   readonly kind: 'pd.admin';
   readonly region: RegionId;
@@ -197,7 +200,7 @@ export interface ValidatePeer extends Message {
   readonly peer: PeerId;
 }
 
-/** `known` is PD's newest metadata of the Region, null when there is none (it was merged away, or is too new). */
+/** PD's response to `ValidatePeer`. `known` is PD's newest metadata of the Region, or null if the Region was merged away or is too new. */
 export interface ValidatePeerResponse extends Message {
   readonly kind: 'pd.validate-peer-response';
   readonly region: RegionId;
@@ -205,40 +208,40 @@ export interface ValidatePeerResponse extends Message {
   readonly known: Region | null;
 }
 
-/** pd-ctl `operator remove`. */
+/** Cancels a Region's operator (pd-ctl `operator remove`). */
 export interface RemoveOperator extends Message {
   readonly kind: 'pd.remove-operator';
   readonly region: RegionId;
 }
 
-/** pd-ctl `scheduler add` and `remove`. */
+/** Enables or disables a scheduler (pd-ctl `scheduler add` and `remove`). */
 export interface SwitchScheduler extends Message {
   readonly kind: 'pd.switch-scheduler';
   readonly name: PdSchedulerName;
   readonly on: boolean;
 }
 
-/** pd-ctl `scheduler add evict-leader-scheduler 2` and its removal. */
+/** Starts or stops evicting a store's leaders (pd-ctl `scheduler add evict-leader-scheduler 2` and its removal). */
 export interface EvictLeader extends Message {
   readonly kind: 'pd.evict-leader';
   readonly store: StoreId;
   readonly on: boolean;
 }
 
-/** pd-ctl `config set`. */
+/** Changes PD's settings (pd-ctl `config set`). */
 export interface SetPdConfig extends Message {
   readonly kind: 'pd.set-config';
   readonly settings: Partial<PdConfig>;
 }
 
-/** pd-ctl `store delete` and `store cancel-delete`. */
+/** Starts or cancels the removal of a store (pd-ctl `store delete` and `store cancel-delete`). */
 export interface SetLeaving extends Message {
   readonly kind: 'pd.set-leaving';
   readonly store: StoreId;
   readonly leaving: boolean;
 }
 
-/** Service GC safe point. */
+/** Sets a service's GC safe point. */
 export interface UpdateSafePoint extends Message {
   readonly kind: 'pd.update-safe-point';
   readonly service: string;
@@ -248,17 +251,17 @@ export interface UpdateSafePoint extends Message {
   readonly id?: number;
 }
 
-/** `min` is the smallest live safe point afterwards: what the cluster's GC may not pass. */
+/** The response to a safe point update. `min` is the lowest live safe point afterwards, which the cluster's GC may not pass. */
 export interface UpdateSafePointResponse extends Message {
   readonly kind: 'pd.update-safe-point-response';
   readonly id: number;
   readonly service: string;
   readonly min: Ts;
-  /** Data at `ts` may have been collected. */
+  /** True if the update was refused, because data at the requested timestamp may already have been collected. */
   readonly refused: boolean;
 }
 
-/** A store asks up to where it may collect old versions, and says which lock of its Regions is the oldest: TS_MAX without any. */
+/** A store's request for the GC safe point. It also reports the oldest lock in the store's Regions, or TS_MAX if there is none. */
 export interface GetGcSafePoint extends Message {
   readonly kind: 'pd.get-gc-safe-point';
   readonly store: StoreId;
@@ -270,7 +273,10 @@ export interface GetGcSafePointResponse extends Message {
   readonly ts: Ts;
 }
 
-/** The lowest safe ts among a store's replicas; TS_ZERO if none has one. Only in a cluster with readers, like the next two. */
+/**
+ * Reports the lowest safe ts of a store's replicas, or TS_ZERO. Like the two read-state messages, it is used only in a cluster with
+ * readers.
+ */
 export interface ReportSafeTs extends Message {
   readonly kind: 'pd.report-safe-ts';
   readonly store: StoreId;
@@ -279,27 +285,27 @@ export interface ReportSafeTs extends Message {
 
 export interface GetReadState extends Message {
   readonly kind: 'pd.get-read-state';
-  /** On the reader's clock. It comes back with the answer. */
+  /** The time of the request on the reader's clock. The response repeats it. */
   readonly askedUs: number;
 }
 
 export interface GetReadStateResponse extends Message {
   readonly kind: 'pd.get-read-state-response';
   readonly askedUs: number;
-  /** Of the stores that have leaders. */
+  /** The lowest safe ts among the stores that have leaders. */
   readonly lowestSafeTs: Ts;
-  /** Stores may not have heard of it yet. */
+  /** The newest GC safe point. The stores may not have received it yet. */
   readonly gcSafePoint: Ts;
 }
 
-/** pd-ctl `store label`: where the store counts as being. */
+/** pd-ctl `store label`: sets the zone that PD assumes for a store. */
 export interface LabelStore extends Message {
   readonly kind: 'pd.label-store';
   readonly store: StoreId;
   readonly zone: string;
 }
 
-/** A store asks where the others are. */
+/** A store's request for the zones of all stores. */
 export interface GetStores extends Message {
   readonly kind: 'pd.get-stores';
 }
@@ -309,31 +315,33 @@ export interface GetStoresResponse extends Message {
   readonly stores: readonly { readonly store: StoreId; readonly zone: string }[];
 }
 
-/** This member does not lead PD and did not do what was asked of it; who to ask instead, '' when it knows nobody. */
+/**
+ * The reply of a member that is not PD's leader and did not handle the request. `leader` is the member to ask instead, or '' if unknown.
+ */
 export interface PdNotLeader extends Message {
   readonly kind: 'pd.not-leader';
   readonly leader: ProcessId;
 }
 
-/** Any member answers who leads PD. */
+/** Asks for PD's leader. Any member answers this request. */
 export interface GetMembers extends Message {
   readonly kind: 'pd.get-members';
 }
 
 export interface GetMembersResponse extends Message {
   readonly kind: 'pd.get-members-response';
-  /** '' when the member knows of none. */
+  /** PD's leader, or '' if the member knows none. */
   readonly leader: ProcessId;
 }
 
-/** An operator asks the leader to give leadership up (pd-ctl member leader resign). */
+/** An administrator's request that PD's leader resign (pd-ctl member leader resign). */
 export interface PdResign extends Message {
   readonly kind: 'pd.resign';
 }
 
 /**
- * Where a store or a capture believes PD's leader to be: the member it is told of, or the next one when a member
- * breaks off, does not answer or knows no leader.
+ * Tracks the member that a store or capture believes to be PD's leader. It follows redirects, and tries the next member when one
+ * disconnects, does not respond or knows no leader.
  */
 export class PdMembers {
   private readonly members: readonly ProcessId[];
@@ -344,18 +352,18 @@ export class PdMembers {
     this.at = members[0] ?? '';
   }
 
-  /** Ask this one. */
+  /** The member to send requests to. */
   get current(): ProcessId {
     return this.at;
   }
 
-  /** A member said who leads; '' when it does not know. */
+  /** Switches to the leader that a member has named, or to the next member if `leader` is ''. */
   follow(leader: ProcessId): void {
     if (this.members.includes(leader)) this.at = leader;
     else this.tryNext();
   }
 
-  /** The current member is of no use. */
+  /** Switches to the next member. */
   tryNext(): void {
     this.at = this.members[(this.members.indexOf(this.at) + 1) % this.members.length] ?? this.at;
   }

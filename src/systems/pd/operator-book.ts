@@ -1,7 +1,7 @@
 import type { RegionId } from '../../model/ids.ts';
 import type { Operator } from './operators.ts';
 
-/** The operators under way: at most one per Region. */
+/** The running operators, at most one per Region. */
 export class OperatorBook {
   private running = new Map<number, Operator>();
   private byRegion = new Map<RegionId, number>();
@@ -14,13 +14,13 @@ export class OperatorBook {
     return this.running.get(id) ?? null;
   }
 
-  /** The operator that occupies the Region, also as a merge's target. */
+  /** Returns the operator that occupies the Region, including as a merge's target, or null. */
   of(region: RegionId): Operator | null {
     const id = this.byRegion.get(region);
     return id === undefined ? null : this.get(id);
   }
 
-  /** In order of creation. */
+  /** Returns all operators, in order of creation. */
   all(): readonly Operator[] {
     return [...this.running.values()];
   }
@@ -30,7 +30,7 @@ export class OperatorBook {
     for (const region of occupied(operator)) this.byRegion.set(region, operator.id);
   }
 
-  /** The operator goes on to its next step. */
+  /** Replaces an operator with its version for the next step. */
   replace(operator: Operator): void {
     this.running.set(operator.id, operator);
   }

@@ -8,13 +8,13 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { Order, Step } from './msg.ts';
 import { isOrder, orderRefusal } from './placement.ts';
 
-/** Why an operator exists: each kind has its own limit. */
+/** The kind of an operator. Each kind has its own schedule limit. */
 export type OperatorKind = 'admin' | 'joint' | 'leader' | 'region' | 'replica' | 'merge' | 'hot-region';
 
-/** What PD knows about one Region. Frozen. */
+/** PD's immutable record of one Region. */
 export interface RegionRow {
   readonly region: Region;
-  /** 0 when no leader has reported. */
+  /** The store of the Region's leader, or 0 if no leader has reported. */
   readonly leaderStore: StoreId;
   /** Term of the leader's newest heartbeat, 0 before the first. */
   readonly term: number;
@@ -24,14 +24,14 @@ export interface RegionRow {
   readonly pending: readonly PeerId[];
 }
 
-/** One change under way. Frozen. A merge also occupies its target. */
+/** An immutable record of a running change to a Region. A merge also occupies its target. */
 export interface Operator {
   readonly id: number;
   readonly kind: OperatorKind;
   /** The Region as it was when the step began. */
   readonly origin: Region;
   readonly step: Step;
-  /** What is to be done after it. */
+  /** The steps that follow `step`. */
   readonly then: readonly Step[];
   readonly says: OperatorStatement;
 }
@@ -41,7 +41,7 @@ export type Progress =
   | { readonly state: 'finished' }
   | { readonly state: 'cancelled'; readonly reason: CancelStatement };
 
-/** What an operator does that a person asks for. */
+/** Returns the description of an operator that an administrator has requested. */
 export function requested(region: RegionId, step: Step | Order): OperatorStatement {
   switch (step.type) {
     case 'transfer-leader':
@@ -75,7 +75,7 @@ function cancelled(...reason: CancelStatement): Progress {
   return { state: 'cancelled', reason };
 }
 
-/** Why `step` cannot be done to the Region now; null when it can. */
+/** Returns why `step` cannot be carried out on the Region now, or null if it can. */
 export function refusal(
   regionId: RegionId,
   step: Step | Order,
@@ -124,7 +124,7 @@ function mergeRefusal(source: Region, target: Region): RefusalStatement | null {
     return ['no.adjacent-regions', source.id, target.id];
   if (isInJointConsensus(source) || isInJointConsensus(target))
     return ['no.stable-peers', isInJointConsensus(source) ? source.id : target.id];
-  // PD moves the source's replicas to the target's stores first; learners are nothing to merge.
+  // The stores may differ, since PD first moves the source's replicas to the target's stores. But Regions with learners are not merged.
   const learner = [source, target].find(({ peers }) => !peers.every(staysVoter));
   return learner === undefined ? null : ['no.learners', learner.id];
 }
@@ -149,7 +149,7 @@ function changePeerRefusal(
   }
 }
 
-/** How far an operator is, judged only by what heartbeats have shown. */
+/** Returns the progress of an operator's current step, judged only from heartbeats. */
 export function progress(operator: Operator, table: RegionTable<RegionRow>): Progress {
   const { origin, step } = operator;
   const row = table.byId(origin.id);
@@ -173,7 +173,7 @@ export function progress(operator: Operator, table: RegionTable<RegionRow>): Pro
   }
 }
 
-/** A step that is not done goes on, unless something else has changed its Region. */
+/** Returns the progress of an unfinished step: running, or cancelled if something else has changed the Region's epoch. */
 function unfinished(origin: Region, region: Region): Progress {
   return changed(origin, region) ? cancelled('cancel.region-changed', origin.id) : RUNNING;
 }
@@ -218,8 +218,8 @@ function changed(origin: Region, now: Region): boolean {
 }
 
 /**
- * Prepare raises the source's version and confVer by one; commit makes the target cover both; a roll-back
- * raises the source's version once more.
+ * Returns a merge's progress from the epochs. PrepareMerge raises the source's version and confVer by one, CommitMerge makes the target
+ * cover both ranges, and a rollback raises the source's version again.
  */
 function mergeProgress(
   origin: Region,

@@ -16,31 +16,30 @@ import { changesOf, isOrder } from './placement.ts';
 import { checkRules } from './rule-checker.ts';
 
 export interface PatrolTimer {
-  /** A patrol, or a turn of the schedulers between two patrols. */
+  /** `pd.patrol` runs checkers and schedulers. `pd.schedule` runs only the schedulers, between two patrols. */
   readonly kind: 'pd.patrol' | 'pd.schedule';
-  /** Patrols are numbered: one that was stopped and started again must not run twice. */
+  /** The number of the patrol's start that set this timer, so that a stopped and restarted patrol does not run twice. */
   readonly round: number;
 }
 
 /**
- * PD's own initiative: at every round each Region is shown to the checkers, then each scheduler may move one thing.
+ * PD's scheduling loop. In each round, the checkers examine every Region, and then each scheduler may propose one operator.
  *
  *     heartbeats ──▶ stores, flow ──┐
  *     Regions, operators ───────────┴─▶ view ──▶ checkers, schedulers ──▶ limits ──▶ operator
  *
- * A scheduler that has found work does not wait for the next round. It gets another turn after `scheduleIntervalUs`, and whenever an
- * operator finishes, until it finds nothing (pd: pkg/schedule/schedulers/scheduler_controller.go).
+ * A scheduler that has found work does not wait for the next round. It runs again after `scheduleIntervalUs`, and whenever an operator
+ * finishes, until it finds nothing (pd: pkg/schedule/schedulers/scheduler_controller.go).
  *
- * What a person has asked for is done whichever of them are on: a store that leaves is emptied, and one to be kept free of
- * leaders gives them away.
+ * Administrators' requests are carried out whichever schedulers are enabled: Offline stores are emptied, and leaders are evicted.
  */
 export class Patrol {
   readonly picture: Picture;
-  /** Why a scheduler did nothing, as it was traced last. */
+  /** By scheduler, the last traced reason for being idle. */
   private rests = new Map<string, string>();
   private round = 0;
   private running = false;
-  /** In its last turn a scheduler began an operator, or had to wait for one. */
+  /** True if, in the last run of the schedulers, one of them proposed an operator, even if a limit blocked it. */
   private hasWork = false;
   private isTurnArmed = false;
 
@@ -48,19 +47,19 @@ export class Patrol {
     this.picture = picture;
   }
 
-  /** In the order of {@link PD_SCHEDULERS}. */
+  /** The enabled schedulers, in the order of {@link PD_SCHEDULERS}. */
   get on(): readonly PdSchedulerName[] {
     return PD_SCHEDULERS.filter((name) => this.picture.isOn(name));
   }
 
-  /** `leaving`: some store is to be emptied. */
+  /** Starts the patrol on a new PD leader. `leaving` is true if some store is being emptied. */
   start(leaving: boolean, ctx: ActorContext): void {
     this.picture.start(ctx.monotonicUs());
     this.running = false;
     this.startRounds(leaving, ctx);
   }
 
-  /** Other schedulers, stores without leaders or settings; returns what is to be kept. */
+  /** Changes the enabled schedulers, the evicted stores or the settings. Returns the new configuration, to be persisted. */
   reschedule(change: Partial<Schedule>, leaving: boolean, ctx: ActorContext): Schedule {
     const schedule = { ...this.picture.schedule, ...change };
     this.picture.schedule = schedule;
@@ -84,7 +83,7 @@ export class Patrol {
     return { settings: { ...this.picture.schedule.settings, ...settings } };
   }
 
-  /** Costs nothing while all that looks at the whole cluster is off. */
+  /** Starts or stops the patrol timer. It runs only while some checker or scheduler needs to scan the whole cluster. */
   startRounds(leaving: boolean, ctx: ActorContext): void {
     this.rests.clear();
     const { schedulers, evicted } = this.picture.schedule;
@@ -114,7 +113,7 @@ export class Patrol {
     ctx.setTimer(scheduleIntervalUs, timer);
   }
 
-  /** `paused`: an unsafe recovery is under way, and nothing is scheduled. */
+  /** Runs a patrol, or the schedulers alone. While `paused` is set for an unsafe recovery, nothing is scheduled. */
   onTimer(timer: PatrolTimer, around: Around, ctx: ActorContext, paused = false): void {
     if (!this.running || timer.round !== this.round) return;
     const isPatrol = timer.kind === 'pd.patrol';
@@ -130,7 +129,7 @@ export class Patrol {
       return;
     }
     picture.refresh(around, nowUs);
-    // Within a round only operators change what there is to see.
+    // Within a round only new operators change the view, so it is rebuilt only when their number changes.
     let seen = picture.info(around, nowUs);
     const info = (): ClusterInfo => {
       if (seen.operators.length !== around.scheduler.running) seen = picture.info(around, nowUs);
@@ -172,20 +171,20 @@ export class Patrol {
       this.rest('evict-slow-store', whyNoSlowStore(info()), ctx);
     for (const store of picture.withoutLeaders) {
       const name = picture.schedule.evicted.includes(store) ? 'evict-leader' : 'evict-slow-store';
-      // As many at a time as the limit allows.
+      // Evict as many leaders at once as the schedule limit allows.
       while (this.follow(name, evictLeader(store, info(), pick), around, ctx));
     }
   }
 
   private showRegions({ scheduler, world }: Around, to: (row: RegionRow) => void): void {
     for (const row of world.regions.table.all()) {
-      // An operator that began in this round may have taken the Region.
+      // Skip a Region that has an operator, which may have started earlier in this round.
       const { id } = row.region;
       if (!scheduler.isBusy(id) && world.regions.table.byId(id) === row) to(row);
     }
   }
 
-  /** True when an operator has begun. */
+  /** Starts the proposed operator if its limit allows, or else traces why the scheduler is idle. Returns true if an operator started. */
   private follow(name: string, advice: Advice, around: Around, ctx: ActorContext): boolean {
     if (!isProposal(advice)) {
       this.rest(name, advice, ctx);
@@ -202,7 +201,7 @@ export class Patrol {
     return hasBegun;
   }
 
-  /** Says it where it is another reason than before: rounds are many. */
+  /** Traces why a scheduler is idle. Rounds are frequent, so only a change of reason is traced. */
   private rest(scheduler: string, reason: PdIdleReason, ctx: ActorContext): void {
     if (reason[0] === 'rest.busy' || this.rests.get(scheduler) === reason[0]) return;
     this.rests.set(scheduler, reason[0]);
@@ -249,7 +248,7 @@ export class Patrol {
     return copy;
   }
 
-  /** For whoever leads next, with what was kept. */
+  /** Returns a new patrol for the next PD leader, with the persisted configuration `kept`. */
   anew(kept: Schedule | null): Patrol {
     const next = new Patrol(this.picture.anew(kept));
     next.round = this.round;

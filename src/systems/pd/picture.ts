@@ -22,28 +22,29 @@ import { isLowOnSpace, scoreOf } from './space.ts';
 import { StoreBook } from './store-book.ts';
 import type { DownTimer, StoreState } from './store-book.ts';
 
-/** PD waits for so much of what it is to hear, at most five times as long as for an operator's step: 5 min. */
+/** A new PD leader schedules nothing until this share of the Regions has reported. */
 const COLLECT_FACTOR = 0.9;
+/** The longest wait for those reports, in timeouts of an operator step (5 min by default). */
 const COLLECT_STEPS = 5;
 
-/** What a look at the cluster needs of the rest of PD. */
+/** The other parts of PD from which a view of the cluster is built. */
 export interface Around {
   readonly scheduler: Scheduler;
   readonly records: readonly StoreRecord[];
   readonly world: SchedulerWorld;
 }
 
-/** Stores whose learners a rule of their own places: no business of schedulers and checkers. */
+/** Returns the learner-only stores. A separate rule places their replicas, so schedulers and checkers ignore them. */
 function storesApart(records: readonly StoreRecord[]): readonly StoreId[] {
   return records.filter(({ learners }) => learners === true).map(({ store }) => store);
 }
 
-/** A store that has not announced itself has nothing of its own. */
+/** Returns a store's record, or an empty one if the store has not registered. */
 function recordOf(store: StoreId, records: readonly StoreRecord[]): Omit<StoreRecord, 'process' | 'zone'> {
   return records.find((each) => each.store === store) ?? { store };
 }
 
-/** A Region as checkers and schedulers see it. */
+/** Returns the Region as checkers and schedulers see it: without peers on learner-only stores. */
 export function rowToCheck(row: RegionRow, { records }: Pick<Around, 'records'>): RegionRow {
   return withoutPeersOn(storesApart(records), row);
 }
@@ -55,24 +56,24 @@ function withoutPeersOn(stores: readonly StoreId[], row: RegionRow): RegionRow {
   return { ...row, pending, region: { ...row.region, peers } };
 }
 
-/** What people have set, and what heartbeats have shown: everything that schedulers and checkers go by. */
+/** The inputs of schedulers and checkers: the configuration, and the statistics gathered from heartbeats. */
 export class Picture {
-  /** As the document has it. */
+  /** The configuration from the scenario, without changes made at run time. */
   private readonly given: PdConfig;
   private readonly splitBytes: number;
   readonly placement: Placement;
   schedule: Schedule;
   private book = new StoreBook();
   private flow: RegionFlow;
-  /** When Regions were split last (monotonic µs): both halves. */
+  /** The time of each Region's last split (monotonic µs), recorded for all resulting Regions. */
   private splitUs = new Map<RegionId, number>();
   slow: SlowStore | null = null;
-  /** Replicas that Regions are made with: what PD keeps up where nothing else is configured. */
+  /** The initial number of replicas per Region, which PD maintains unless max-replicas is set. */
   replicas = 0;
   private startedUs = 0;
   private prepared = false;
 
-  /** `splitBytes`: region-split-size of the stores, which PD learns from them. */
+  /** `splitBytes` is the stores' region-split-size, which real PD learns from them. */
   constructor(given: PdConfig, splitBytes: number, placement: Placement, schedule: Schedule | null = null) {
     this.given = given;
     this.splitBytes = splitBytes;
@@ -94,12 +95,12 @@ export class Picture {
     return maxReplicas === 0 ? this.replicas : maxReplicas;
   }
 
-  /** Rules and what there was before them see to the replicas alike. */
+  /** True if the rule checker or its predecessor, the replica checker, is enabled. Both behave alike here. */
   get keepsReplicas(): boolean {
     return this.isOn('rule-checker') || this.isOn('replica-checker');
   }
 
-  /** Stores kept free of leaders: by a person, or because they are slow. */
+  /** The stores whose leaders are evicted, on request or because the store is slow. */
   get withoutLeaders(): readonly StoreId[] {
     const { slow, schedule } = this;
     const { evicted } = schedule;
@@ -127,12 +128,12 @@ export class Picture {
     return this.flow.of(region).writtenKeys;
   }
 
-  /** The stores get ids for a split: none of these Regions is merged soon. */
+  /** Records that ids were allocated for a split, so that these Regions are not merged for a while. */
   onSplit(regions: readonly RegionId[], nowUs: number): void {
     for (const region of regions) this.splitUs.set(region, nowUs);
   }
 
-  /** Operators begin that put peers on `come` and take some from `go`. */
+  /** Charges a new operator to the store limits of the stores that gain (`come`) and lose (`go`) a peer. */
   onMoved({ come, go }: PeerChanges, sizeMib: number, { records }: Around, nowUs: number): void {
     const { book, config } = this;
     for (const store of come) book.changed('add', recordOf(store, records), sizeMib, nowUs, config);
@@ -140,8 +141,8 @@ export class Picture {
   }
 
   /**
-   * Since it began, PD has heard of most Regions, in all and on each store; or it has waited long enough. Before that it would move
-   * what is where it should be (pd: pkg/schedule/prepare_checker.go).
+   * True once most Regions have reported to this PD leader, in total and on each store, or the wait has timed out. Scheduling on an
+   * incomplete view would cause needless moves (pd: pkg/schedule/prepare_checker.go).
    */
   isPrepared({ world, records }: Around, nowUs: number): boolean {
     if (this.prepared || nowUs - this.startedUs > COLLECT_STEPS * this.config.operatorTimeoutUs) {
@@ -158,7 +159,7 @@ export class Picture {
     return this.prepared;
   }
 
-  /** Before a round: what is gone is forgotten, and a store may have become slow, or quick again. */
+  /** Prepares a round: drops statistics of removed Regions and old splits, and updates which store counts as slow. */
   refresh(around: Around, nowUs: number): void {
     for (const region of this.flow.regions())
       if (around.world.regions.table.byId(region) === null) this.flow.forget(region);
@@ -169,7 +170,7 @@ export class Picture {
       : null;
   }
 
-  /** Whether the leadership of a Region may be sent to a store. */
+  /** True if the Region's leadership may be transferred to `store`. */
   mayLead(region: Region, store: StoreId, records: readonly StoreRecord[], nowUs: number): boolean {
     const stores = this.facts(records, nowUs);
     const facts = stores.find((each) => each.store === store);
@@ -255,7 +256,7 @@ export class Picture {
     return copy;
   }
 
-  /** For whoever leads next: what people have set is kept; what was measured is not. */
+  /** Returns a new instance for the next PD leader, with the persisted configuration `kept` but no statistics. */
   anew(kept: Schedule | null): Picture {
     const next = new Picture(this.given, this.splitBytes, this.placement, kept);
     next.replicas = this.replicas;

@@ -3,18 +3,18 @@ import type { Isolation, RulesByKeyRange } from '../../model/placement/rules.ts'
 import { defaultRule, isDefaultRule, leaderZoneRules } from '../../model/placement/rules.ts';
 import type { StoreFacts } from './store-book.ts';
 
-/** Where a cluster's replicas are to be. Frozen. */
+/** The immutable placement configuration of a cluster's replicas. */
 export interface Placement {
-  /** All rules; absent: PD makes the default rule. */
+  /** All placement rules. If absent, PD builds the default rule. */
   readonly rules?: RulesByKeyRange | undefined;
-  /** Of that default rule. */
+  /** The isolation settings of the default rule that PD builds. */
   readonly isolation: Isolation;
   readonly leaderZone?: ZoneId | undefined;
 }
 
 export const BY_ZONE: Placement = { isolation: { locationLabels: ['zone'] } };
 
-/** The rules that hold now. `changed`: max-replicas was set while the cluster ran; until then a given default rule has its own count. */
+/** Returns the current placement rules. A configured default rule keeps its own count until max-replicas is set at run time (`changed`). */
 export function rulesNow(
   { rules, isolation, leaderZone }: Placement,
   maxReplicas: number,
@@ -34,7 +34,7 @@ export function rulesNow(
   return [{ startKey: '', rules: leaderZoneRules(leaderZone, usual, staying) }];
 }
 
-/** Whether max-replicas has a rule to change (pd: server/server.go). */
+/** True if there is a default rule, whose count max-replicas sets (pd: server/server.go). */
 export function followsMaxReplicas({ rules }: Placement): boolean {
   return rules === undefined || rules.some((range) => range.rules.some(isDefaultRule));
 }

@@ -5,25 +5,24 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { Order, Placed, Step } from './msg.ts';
 
 /**
- * Changes of replicas, one safe step after the other (pd: pkg/schedule/operator/builder.go):
+ * Plans replica changes as sequences of safe steps (pd: pkg/schedule/operator/builder.go):
  *
  *     add:    add-learner ▶ promote
  *     remove: (an old voter leads) ▶ remove
  *     move:   add-learner ▶ (an old voter leads) ▶ enter-joint {promote, demote} ▶ leave-joint ▶ remove
  *
- * Who must lead before the leader's own replica goes is a voter that stays; only where there is none is it the newcomer, and
- * then within the joint state. A learner's step ends when it has caught up, so that no vote is given to a peer that could
- * not use it.
+ * Before the leader's replica is removed, leadership moves to a voter that stays. If there is none, it moves to the new voter, during the
+ * joint state. The add-learner step ends when the learner has caught up, so that a lagging peer never becomes a voter.
  */
 
-/** Whether a store may be given leaders: it is there, stays, the rules allow it, and nobody keeps it free of them. */
+/** Returns true if a store may receive the leader: it is up, is not Offline or evicted, and the placement rules allow it. */
 export type MayLead = (store: StoreId) => boolean;
 
 export function isOrder(step: Step | Order): step is Order {
   return step.type === 'add-peer' || step.type === 'remove-peer' || step.type === 'move-peer';
 }
 
-/** Why the order cannot be carried out now; null when it can. */
+/** Returns why the replica change cannot be carried out now, or null if it can. */
 export function orderRefusal(
   region: Region,
   order: Order,
@@ -45,18 +44,18 @@ export function orderRefusal(
   return null;
 }
 
-/** The store on which a step would put a voter; null where it makes none. */
+/** Returns the store on which a step would create a voter, or null if it creates none. */
 export function newVoterOf(region: Region, step: Step | Order): StoreId | null {
   if (step.type === 'add-peer') return step.learner === true ? null : step.store;
   if (step.type === 'move-peer') return peerOnStore(region, step.from)?.role === 'learner' ? null : step.to;
   return step.type === 'change-peer' && step.change === 'promote' ? step.store : null;
 }
 
-/** Which replicas come and go. */
+/** The stores that gain a replica (`come`) and those that lose one (`go`). */
 export interface PeerChanges {
   readonly come: readonly StoreId[];
   readonly go: readonly StoreId[];
-  /** Those that come stay learners. */
+  /** True if the new replicas stay learners. */
   readonly learners?: boolean;
 }
 
@@ -71,14 +70,14 @@ export function changesOf(order: Order): PeerChanges {
   }
 }
 
-/** What puts the replicas of `region` onto the stores of `like`. */
+/** Returns the changes that move the replicas of `region` to the stores of `like`. */
 export function changesTowards(region: Region, like: Region): PeerChanges {
   const missing = (from: Region, other: Region): StoreId[] =>
     from.peers.map((peer) => peer.storeId).filter((store) => peerOnStore(other, store) === null);
   return { come: missing(like, region), go: missing(region, like) };
 }
 
-/** The steps of possible changes; `ids` are for the replicas that come. Null when nobody could lead afterwards. */
+/** Returns the steps for the changes, with `ids` as the new peers' ids. Returns null if no replica could lead afterwards. */
 export function planChanges(
   region: Region,
   leader: StoreId,
@@ -96,7 +95,7 @@ export function planChanges(
   const removes = leaving.map(({ id, storeId }): Step => {
     return { type: 'change-peer', change: 'remove', store: storeId, peer: id };
   });
-  // In the place of a learner comes a learner.
+  // A replica that replaces a learner stays a learner.
   const promoted = learners ? [] : arriving;
   if (promoted.length + demoted.length === 0) return [...adds, ...removes];
 
@@ -112,7 +111,7 @@ export function planChanges(
   const [only] = promoted;
   if (demoted.length === 0 && promoted.length === 1 && only !== undefined)
     return [...adds, { type: 'change-peer', change: 'promote', ...only }, ...first, ...removes];
-  // One of more than two voters goes at once (tikv/pd#4411).
+  // If at least two voters stay, one voter is removed directly, without being demoted first (tikv/pd#4411).
   if (promoted.length === 0 && demoted.length === 1 && staying.length > 1) return [...first, ...removes];
   const demote = demoted.map(({ id, storeId }): Placed => ({ peer: id, store: storeId }));
   const enter: Step = { type: 'enter-joint', promote: promoted, demote };
@@ -121,7 +120,7 @@ export function planChanges(
   return [...adds, ...first, enter, ...within, ...leave, ...removes];
 }
 
-/** Who leads afterwards: whoever does now if that can be, else an old voter, else a new one; of equals the lowest store. */
+/** Chooses the leader after the change: the current one if possible, else an old voter, else a new one. Ties go to the lowest store id. */
 function heirOf(
   old: readonly StoreId[],
   promoted: readonly Placed[],
@@ -131,11 +130,11 @@ function heirOf(
   if (old.includes(leader) && mayLead(leader)) return leader;
   const inOrder = (stores: readonly StoreId[]): StoreId[] => stores.filter(mayLead).sort((a, b) => a - b);
   const [heir] = [...inOrder(old), ...inOrder(promoted.map(({ store }) => store))];
-  // One that PD would rather not see leading goes on where it is all there is.
+  // If no other store may lead, a leader that remains a voter keeps leading, even though PD would prefer another.
   return heir ?? (old.includes(leader) ? leader : null);
 }
 
-/** A Region was left in a joint state (PD restarted, or gave up): the way out of it. */
+/** Returns the steps that take a Region out of a joint state in which a PD restart or a cancelled operator left it. */
 export function planLeave(region: Region, turn: number): readonly Step[] {
   const demoting = region.peers.find((peer) => peer.role === 'demoting');
   if (demoting === undefined) return [{ type: 'leave-joint' }];
@@ -147,13 +146,13 @@ export function planLeave(region: Region, turn: number): readonly Step[] {
   ];
 }
 
-/** Each attempt asks another one, so that a store that is down does not stop it for ever. */
+/** Picks a voter other than `not`. Each attempt picks a different one, so that a store that is down cannot block progress forever. */
 function otherVoter(region: Region, not: Peer, turn: number): StoreId {
   const others = region.peers.filter((peer) => peer.id !== not.id && staysVoter(peer));
   return others[turn % Math.max(1, others.length)]?.storeId ?? 0;
 }
 
-/** The store that gains a peer and the one that loses one; null for none. */
+/** Returns the store that gains a peer and the store that loses one. Either may be null. */
 function storesOfOrder(order: Order): {
   readonly arriving: StoreId | null;
   readonly leaving: StoreId | null;

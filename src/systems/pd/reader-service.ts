@@ -5,11 +5,11 @@ import type { GetReadState, GetReadStateResponse } from './msg.ts';
 import { ANSWER_BYTES } from './msg.ts';
 import type { RegionRow } from './operators.ts';
 
-/** What the leader of PD keeps in memory for readers: the lowest safe ts, and the safe points that stores must not hear of yet. */
+/** The PD leader's in-memory state for readers: the lowest safe ts, and the GC safe points that are still withheld from the stores. */
 export class ReaderService {
   readonly reported = new Map<StoreId, Ts>();
   private lowest = TS_ZERO;
-  /** Oldest first. The first may be one that stores have been told. */
+  /** The GC safe points announced to readers, oldest first. The first may already have been released to the stores. */
   private announced: readonly { readonly ts: Ts; readonly atUs: number }[] = [];
 
   constructor(readonly gcNoticeUs: number) {}
@@ -19,7 +19,9 @@ export class ReaderService {
     return { kind: 'pd.get-read-state-response', bytes: ANSWER_BYTES, askedUs, lowestSafeTs, gcSafePoint };
   }
 
-  /** It never falls (pd: server/cluster/cluster.go, CheckAndUpdateMinResolvedTS). */
+  /**
+   * Returns the lowest safe ts of the stores with leaders. It never decreases (pd: server/cluster/cluster.go, CheckAndUpdateMinResolvedTS).
+   */
   private lowestSafeTs(regions: Iterable<RegionRow>): Ts {
     let ts = TS_MAX;
     for (const { leaderStore } of regions)
@@ -28,12 +30,12 @@ export class ReaderService {
     return this.lowest;
   }
 
-  /** Readers can learn of this safe point from now on. */
+  /** Records the time from which readers can learn of this GC safe point. */
   announce(ts: Ts, atUs: number): void {
     this.announced = [...this.announced, { ts, atUs }];
   }
 
-  /** The newest that every reader has heard of, or else has stopped reading. */
+  /** Returns the newest safe point announced at least `gcNoticeUs` ago. By now every reader has learned of it or has stopped reading. */
   safePointForStores(nowUs: number): Ts {
     const at = this.announced.findLastIndex(({ atUs }) => atUs + this.gcNoticeUs <= nowUs);
     if (at < 0) return TS_ZERO;

@@ -4,13 +4,13 @@ import type { Message } from '../../sim/actor.ts';
 
 /** Messages of unsafe recovery (`unsafe-recovery.ts`). */
 
-/** pd-ctl `unsafe remove-failed-stores`. */
+/** Starts an unsafe recovery (pd-ctl `unsafe remove-failed-stores`). */
 export interface RemoveFailedStores extends Message {
   readonly kind: 'pd.remove-failed-stores';
   readonly stores: readonly StoreId[];
 }
 
-/** PD wants to know what a living store has. */
+/** PD's request for a surviving store to report its replicas. */
 export interface AskPeers extends Message {
   readonly kind: 'pd.ask-peers';
   readonly round: number;
@@ -27,18 +27,20 @@ export interface PeerReports extends Message {
 export interface PeerReport {
   readonly region: Region;
   readonly peer: PeerId;
-  /** Term and commit index of its hard state, and the index of its last entry. */
+  /** The term in the replica's hard state. */
   readonly term: number;
+  /** The commit index in the replica's hard state. */
   readonly commit: number;
+  /** The index of the replica's last log entry. */
   readonly last: number;
-  /** A CommitMerge is in its log and not applied yet. */
+  /** True if the replica's log has a CommitMerge that is not applied yet. */
   readonly commitsMerge: boolean;
   readonly leads: boolean;
-  /** It leads by force. */
+  /** True if the replica is a force leader. */
   readonly forced: boolean;
 }
 
-/** This replica is to lead without the voters on some stores. */
+/** Makes a replica the force leader of its Region, ignoring the voters on the stores in `without`. */
 export interface ForceLeader extends Message {
   readonly kind: 'pd.force-leader';
   readonly region: RegionId;
@@ -51,7 +53,7 @@ export interface DestroyPeer extends Message {
   readonly peer: PeerId;
 }
 
-/** An empty Region whose only replica is on this store. */
+/** Creates an empty Region whose only replica is on the receiving store. */
 export interface CreateRegion extends Message {
   readonly kind: 'pd.create-region';
   readonly region: Region;

@@ -4,31 +4,31 @@ import { hasQuorum, peerOnStore, rangeCovers, rangesOverlap, staysVoter } from '
 import { RegionTable } from '../../model/region-table.ts';
 import type { PeerReport } from './recovery-msg.ts';
 
-/** A replica on a living store. */
+/** A replica on a surviving store. */
 export interface Survivor extends PeerReport {
   readonly store: StoreId;
-  /** Its store keeps columns, from which no Region can be served. */
+  /** True if the replica is on a columnar store, which cannot serve the Region. */
   readonly onTiFlash: boolean;
 }
 
-/** The next stage of an unsafe recovery. Each needs those before it done. */
+/** The next stage of an unsafe recovery. A stage starts only when all earlier ones are complete. */
 export type Plan =
-  /** Replicas on TiFlash that would otherwise be forced to lead. */
+  /** Destroys TiFlash replicas that would otherwise become force leaders. */
   | { readonly stage: 'destroy-tiflash'; readonly peers: readonly Survivor[] }
-  /** `absent`: living stores that should have a replica of the Region, and have none. */
+  /** Forces leaders. `absent` lists the surviving stores that should have a replica of the Region but have none. */
   | { readonly stage: 'force'; readonly leaders: readonly (Survivor & { absent: readonly StoreId[] })[] }
   | { readonly stage: 'destroy'; readonly peers: readonly Survivor[] }
   | { readonly stage: 'create'; readonly holes: readonly KeyRange[] }
-  /** Stores are still at work. */
+  /** Waits for the stores to finish earlier stages. */
   | { readonly stage: 'wait' }
-  /** One replica of each Region, its leader where it has one. */
+  /** The recovery is complete. `regions` has one replica of each Region, the leader if there is one. */
   | { readonly stage: 'done'; readonly regions: readonly Survivor[] };
 
 export function survives(region: Region, failed: readonly StoreId[]): boolean {
   return hasQuorum(region, ({ storeId }) => !failed.includes(storeId));
 }
 
-/** What to do about the replicas that the living stores have reported. */
+/** Returns the next stage of the recovery, given the replicas that the surviving stores reported. */
 export function planOf(peers: readonly Survivor[], failed: readonly StoreId[]): Plan {
   const byRegion = new Map<RegionId, Survivor[]>();
   for (const peer of peers) byRegion.set(peer.region.id, [...(byRegion.get(peer.region.id) ?? []), peer]);
@@ -36,7 +36,7 @@ export function planOf(peers: readonly Survivor[], failed: readonly StoreId[]): 
   const members = (region: Region) =>
     (byRegion.get(region.id) ?? []).filter((peer) => isMember(peer, region));
 
-  // A living voter that has no replica gets one from a leader, but cannot help to elect one.
+  // A surviving voter that has no replica yet can get one from a leader, but cannot help to elect one.
   const canElect = (region: Region): boolean => {
     const replicas = members(region);
     return replicas.some(({ leads, forced }) => leads && !forced)
@@ -57,7 +57,8 @@ export function planOf(peers: readonly Survivor[], failed: readonly StoreId[]): 
     .filter(({ onTiFlash }) => onTiFlash);
   if (columnar.length > 0) return { stage: 'destroy-tiflash', peers: columnar };
 
-  // A source that got a leader first would write over the PrepareMerge that its target is about to hand it (tikv#12627).
+  // Recover merge targets first. A source that got a leader first would overwrite the PrepareMerge that its target is about to send it
+  // (tikv#12627).
   const targets = lost.filter((region) => members(region).some(({ commitsMerge }) => commitsMerge));
   const leaders = unforced(targets.length > 0 ? targets : lost).map((region) => {
     const replicas = members(region);
@@ -72,7 +73,7 @@ export function planOf(peers: readonly Survivor[], failed: readonly StoreId[]): 
   const isObsolete = (peer: Survivor): boolean => {
     const current = newest.byId(peer.region.id)?.region;
     if (canElect(peer.region) || (current !== undefined && isMember(peer, current))) return false;
-    // A merge or a snapshot that its store has yet to apply will take it along.
+    // Keep the replica if its store has yet to apply a merge or a snapshot that will absorb it.
     const heir = newest.find(peer.region.startKey)?.region;
     return (
       heir === undefined ||
@@ -91,7 +92,7 @@ export function planOf(peers: readonly Survivor[], failed: readonly StoreId[]): 
   return { stage: 'done', regions: newest.all().map((row) => ({ ...leading(row), region: row.region })) };
 }
 
-/** Each Region as its newest epoch has it, unless a newer Region has taken some of its range. */
+/** Returns each Region at its newest epoch, omitting Regions that overlap a newer one. */
 function newestOf(peers: readonly Survivor[]): RegionTable<Survivor> {
   const table = new RegionTable<Survivor>();
   const seen = new Set<RegionId>();
@@ -110,7 +111,10 @@ function isMember({ store, peer }: Survivor, region: Region): boolean {
   return peerOnStore(region, store)?.id === peer;
 }
 
-/** PD's `isRaftStale`: the higher term, the longer log, the higher commit index, TiKV before TiFlash, a voter before a learner. */
+/**
+ * True if `a` is a better force leader than `b`, as in PD's `isRaftStale`. It prefers, in order: the higher term, the longer log, the
+ * higher commit index, TiKV over TiFlash, and a voter over a learner.
+ */
 function hasMore(a: Survivor, b: Survivor): boolean {
   const votes = ({ region, peer }: Survivor) =>
     region.peers.some((each) => each.id === peer && staysVoter(each)) ? 1 : 0;
@@ -118,7 +122,7 @@ function hasMore(a: Survivor, b: Survivor): boolean {
   return (a.term - b.term || a.last - b.last || a.commit - b.commit || engine || votes(a) - votes(b)) > 0;
 }
 
-/** Between ranges in key order. */
+/** Returns the parts of the key space that `ranges` do not cover. `ranges` must be in key order. */
 function holesOf(ranges: readonly KeyRange[]): KeyRange[] {
   const holes: KeyRange[] = [];
   let reached = '';

@@ -1,20 +1,20 @@
 import type { RegionId } from '../../model/ids.ts';
 import type { RegionHeartbeat } from './msg.ts';
 
-/** What PD measured of one Region. Frozen. */
+/** The immutable traffic statistics of one Region. */
 export interface Flow {
   /** Keys written and read per second, as of the newest heartbeats. */
   readonly opsPerS: number;
   /** Keys written between the two newest heartbeats. */
   readonly writtenKeys: number;
-  /** Heartbeats in a row in which the Region was hot; PD acts only on what lasts. */
+  /** The number of consecutive heartbeats in which the Region was hot. PD ignores short bursts. */
   readonly hotDegree: number;
 }
 
-/** A heartbeat that covers less than this says too little to be a rate. */
+/** The shortest heartbeat interval from which a rate is computed. Shorter samples are too noisy. */
 const SAMPLE_MIN_US = 50_000;
 
-/** How busy each Region is, from the counters in its leader's heartbeats (PD's hot cache). */
+/** Tracks each Region's traffic from the counters in its leader's heartbeats (PD's hot cache). */
 export class RegionFlow {
   private readonly hotOpsPerS: number;
   private flows = new Map<RegionId, Flow>();
@@ -27,7 +27,7 @@ export class RegionFlow {
     if (beat.intervalUs < SAMPLE_MIN_US) return;
     const now = Math.floor(((beat.keysWritten + beat.keysRead) * 1_000_000) / beat.intervalUs);
     const before = this.flows.get(beat.region.id);
-    // Smoothed, so that one burst does not move anything.
+    // The rate is smoothed, so that a single burst does not cause a move.
     const opsPerS = before === undefined ? now : Math.floor((before.opsPerS + now) / 2);
     const hotDegree = opsPerS >= this.hotOpsPerS ? (before?.hotDegree ?? 0) + 1 : 0;
     this.flows.set(beat.region.id, { opsPerS, hotDegree, writtenKeys: beat.keysWritten });

@@ -10,8 +10,8 @@ import type { RegionRow } from './operators.ts';
 const REGION_BYTES = 200;
 
 /**
- * PD's picture of the Regions, from what leaders report. Metadata is durable, leaders are learnt anew after a
- * restart. A report with an older epoch, or of a leader of an older term, is dropped.
+ * PD's table of Regions, built from their leaders' reports. Metadata is durable, but leaders are learned again after a restart. A report
+ * with an older epoch or term is dropped.
  */
 export class RegionService {
   readonly table: RegionTable<RegionRow>;
@@ -27,7 +27,7 @@ export class RegionService {
     return new RegionService(table);
   }
 
-  /** False when it was stale. */
+  /** Records a Region heartbeat. Returns false if it is stale. */
   onHeartbeat(beat: RegionHeartbeat, ctx: ActorContext): boolean {
     const known = this.table.byId(beat.region.id);
     const isStale = known !== null && known.term > beat.term;
@@ -47,8 +47,8 @@ export class RegionService {
   }
 
   /**
-   * Both halves at once. The reporter leads the Region it split; of the new one it is the most likely leader,
-   * because its peer campaigns first, until a heartbeat says so.
+   * Records all Regions of a split. Until heartbeats arrive, the reporting store counts as the leader of each: it leads the original
+   * Region, and its peer campaigns first in the new ones.
    */
   onReportSplit(report: ReportSplit, ctx: ActorContext): void {
     for (const region of report.regions) {
@@ -69,7 +69,7 @@ export class RegionService {
     }
   }
 
-  /** After an unsafe recovery: forgets the Regions that are `lost`, and takes in those of `found` that it then lacks. */
+  /** Removes the `lost` Regions after an unsafe recovery, then adds the Regions of `found` that are missing. */
   reset(lost: (region: Region) => boolean, found: readonly RegionRoute[], ctx: ActorContext): void {
     for (const { region } of this.table.all().filter((row) => lost(row.region))) {
       this.table.remove(region.id);
@@ -108,7 +108,7 @@ function routeOf(row: RegionRow): RegionRoute {
   return { region: row.region, leaderStore: row.leaderStore };
 }
 
-/** Stores that appear in the routes, each once, in order of appearance. */
+/** Returns the distinct stores in the routes, in order of appearance. */
 export function storesOf(routes: readonly RegionRoute[]): StoreId[] {
   const found = new Set<StoreId>();
   for (const route of routes) for (const peer of route.region.peers) found.add(peer.storeId);

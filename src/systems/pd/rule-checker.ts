@@ -11,23 +11,22 @@ import type { Order } from './msg.ts';
 import type { RegionRow } from './operators.ts';
 import type { StoreFacts } from './store-book.ts';
 
-/** Fits in which nothing was wrong. That depends on no more than the fit does, so it holds as long as the fit is cached. */
+/** The fits in which the checker found nothing wrong. The result has the same inputs as the fit, so it holds while the fit is cached. */
 const CONTENT = new WeakSet<RegionFit<Member>>();
 
-/** What the checks of one Region share. */
+/** The inputs shared by all checks of one Region. */
 interface Check {
   readonly row: RegionRow;
   readonly info: ClusterInfo;
   readonly fit: RegionFit<Member>;
-  /** Stores that could get a replica, now or once they are free and heard of again. */
+  /** The stores that could receive a replica, including those that are at their limit or disconnected for now. */
   readonly stores: readonly StoreFacts[];
 }
 
 /**
- * Checkers put one Region right; PD asks them in turn and takes the first proposal. They look and propose; the scheduler
- * carries out. This one holds the replicas to their rules: what no rule needs is removed, what is missing, lost or leaving is made up,
- * roles are changed, and each replica moves where it is better isolated (pd: pkg/schedule/checker/rule_checker.go; before
- * placement rules replica_checker.go did the same).
+ * Proposes an operator that brings a Region closer to its placement rules, or returns why there is none. The checks run in order, and the
+ * first proposal wins. They remove surplus replicas, add missing ones, replace down or Offline ones, correct roles, and improve isolation
+ * (pd: pkg/schedule/checker/rule_checker.go; before placement rules, replica_checker.go did the same).
  */
 export function checkRules(row: RegionRow, info: ClusterInfo): Advice {
   const { region, leaderStore } = row;
@@ -48,7 +47,7 @@ export function checkRules(row: RegionRow, info: ClusterInfo): Advice {
   const full = others.filter(({ store }) => info.isLowOnSpace(store));
   const stores = others.filter((each) => !full.includes(each));
   const advice = checkFit({ row, info, fit, stores });
-  // A store that is full now may have room later, and isolate a replica better.
+  // Do not cache the result while a store is full: it may have room later, and isolate a replica better.
   if (advice === null && full.length === 0) CONTENT.add(fit);
   if (advice === null || !lacksStore(advice)) return advice ?? ['rest.nothing-wrong'];
   const wanted = full.find((each) => !lacksStore(checkFit({ row, info, fit, stores: [...stores, each] })));
@@ -59,12 +58,12 @@ function lacksStore(advice: Advice | null): boolean {
   return advice !== null && !isProposal(advice) && advice[0] === 'rest.no-store';
 }
 
-/** Null: nothing is wrong. */
+/** Runs the checks on a Region's fit. Returns null if nothing is wrong. */
 function checkFit(check: Check): Advice | null {
   const orphans = checkOrphans(check);
   // PD looks at the store limit only after the checker has chosen, so a removal that has to wait holds up everything else.
   if (orphans !== null && (isProposal(orphans) || orphans[0] === 'rest.store-limit')) return orphans;
-  // A rule that cannot be met keeps no other from being met.
+  // A rule that cannot be satisfied does not block the other rules.
   let reason: Advice | null = null;
   for (const own of check.fit.fits) {
     const advice =
@@ -83,7 +82,9 @@ function propose(row: RegionRow, step: Proposal['step'], says: Proposal['says'])
   return { kind: 'replica', region: row.region.id, step, says };
 }
 
-/** Proposes something for the best store with the lowest region score. While they are all busy or silent, PD waits for them. */
+/**
+ * Calls `act` with the store in `best` that has the lowest region score. If all are at their limit or disconnected, returns why PD waits.
+ */
 function onBest({ row, info }: Check, best: readonly StoreFacts[], act: (to: StoreFacts) => Advice): Advice {
   const [first] = best;
   if (first === undefined) return ['rest.no-store', row.region.id];
@@ -93,7 +94,10 @@ function onBest({ row, info }: Check, best: readonly StoreFacts[], act: (to: Sto
   return [first.state === 'up' ? 'rest.store-limit' : 'rest.store-silent', row.region.id, first.store];
 }
 
-/** Every store that loses a replica is held to its limit, also one that is down (pd: pkg/schedule/operator/operator_controller.go). */
+/**
+ * Proposes a step that removes a replica from `from`, if the store limit allows. The limit applies even to a store that is down (pd:
+ * pkg/schedule/operator/operator_controller.go).
+ */
 function removing({ row, info }: Check, from: StoreId, step: Order, says: Proposal['says']): Advice {
   return info.mayChange('remove', from, sizeOf(row))
     ? propose(row, step, says)
@@ -121,7 +125,7 @@ function promote(row: RegionRow, { store, peer, pending }: Member): Advice {
   return propose(row, step, ['operator.promote-learner', row.region.id, store]);
 }
 
-/** A replica that no rule needs stays as long as one that is needed is missing, silent or behind. */
+/** Handles replicas that no rule needs. One is kept as a spare while a needed replica is missing, disconnected or lagging. */
 function checkOrphans(check: Check): Advice | null {
   const { row, fit } = check;
   const { fits, orphans } = fit;
@@ -129,7 +133,7 @@ function checkOrphans(check: Check): Advice | null {
   if (last === undefined) return null;
   const isWell = ({ state, pending }: Member): boolean => state === 'up' && !pending;
   if (fits.every((own) => isRuleSatisfied(own) && own.replicas.every(isWell))) return remove(check, last);
-  // An operator that was cancelled half-way may have left the very learner that is needed.
+  // An operator that was cancelled halfway may have left a learner that can replace the unreachable replica.
   const silent = fits
     .flatMap(({ replicas }) => replicas)
     .find(({ state, role }) => state !== 'up' && role !== 'learner');
@@ -141,7 +145,7 @@ function checkOrphans(check: Check): Advice | null {
       mayReplaceReplica(fit, silent, each),
   );
   if (spare !== undefined && !spare.pending) return promote(row, spare);
-  // One spare is enough (tikv/pd#4045), and a learner that leaves or is down is none.
+  // One spare is enough (tikv/pd#4045). A learner on an Offline or down store is useless as a spare.
   const useless = orphans.find(
     ({ role, leaving, state }) => role === 'learner' && (leaving || state === 'down'),
   );
@@ -149,18 +153,18 @@ function checkOrphans(check: Check): Advice | null {
   return orphans.length > 1 ? remove(check, last) : ['rest.spare-replica', row.region.id, last.store];
 }
 
-/** A learner where a voter should be: a cancelled operator or an unsafe recovery left it. */
+/** Promotes or removes a learner that should be a voter, as left by a cancelled operator or an unsafe recovery. */
 function checkLearners(check: Check, { wrongRole }: RuleFit<Member>): Advice | null {
   const learner = wrongRole.find(({ role }) => role === 'learner');
   if (learner === undefined) return null;
   return takesReplicas(learner) ? promote(check.row, learner) : remove(check, learner);
 }
 
-/** A replica whose store has been silent for long, or is leaving, gets another one in its place. */
+/** Replaces a replica whose store is down or Offline. */
 function checkLost(check: Check, own: RuleFit<Member>): Advice | null {
   const { row, stores } = check;
   const down = own.replicas.find(({ state }) => state === 'down');
-  // PD tries only the first, and puts replicas that answer in front (pd: pkg/schedule/placement/fit.go).
+  // PD tries only the first such replica, and sorts those on live stores first (pd: pkg/schedule/placement/fit.go).
   const lost =
     own.replicas.find(({ leaving, state }) => leaving && state === 'up') ??
     down ??
@@ -191,7 +195,7 @@ function checkCount(check: Check, own: RuleFit<Member>): Advice | null {
   );
 }
 
-/** The only stores that a rule allows hold replicas of other rules, which may be able to move (tikv/pd#7185). */
+/** Moves another rule's replica away when it occupies the only stores that this rule allows (tikv/pd#7185). */
 function makeRoom(check: Check, { rule, replicas }: RuleFit<Member>): Advice | null {
   const { row, fit, stores } = check;
   for (const other of fit.fits.filter(isRuleSatisfied))
@@ -234,12 +238,12 @@ function checkRoles({ row, info }: Check, { rule, wrongRole }: RuleFit<Member>):
   return propose(row, step, ['operator.demote-voter', region.id, store]);
 }
 
-/** A replica moves where it is better isolated from the others. */
+/** Moves a replica to a store where it is better isolated from the others. */
 function checkIsolation(check: Check, own: RuleFit<Member>): Advice | null {
   const { row, info, fit, stores } = check;
   const { id } = row.region;
   let reason: Advice | null = null;
-  // The leader last: moving it costs a transfer.
+  // Try the leader last, because moving it costs a leader transfer.
   for (const from of own.replicas.toSorted(
     (a, b) => Number(a.role === 'leader') - Number(b.role === 'leader') || a.peer - b.peer,
   )) {

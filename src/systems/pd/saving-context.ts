@@ -3,7 +3,7 @@ import { ForwardingContext } from '../../sim/forwarding-context.ts';
 import type { PdWork } from './disk.ts';
 import type { Election } from './election.ts';
 
-/** The context of a member that is elected: what would be written to its disk is saved in etcd. */
+/** The context of an elected PD leader, which redirects disk writes to etcd. */
 export class SavingContext extends ForwardingContext {
   private readonly election: Election;
 

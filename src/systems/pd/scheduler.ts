@@ -22,36 +22,38 @@ const STEP_BYTES = 160;
 export interface OperatorTimer {
   readonly kind: 'pd.operator-timeout';
   readonly operator: number;
-  /** Steps that were still to come after the one it watches. */
+  /** The number of steps after the timed one. It identifies the step, so that a stale timer is ignored. */
   readonly left: number;
 }
 
-/** A step that moves data, and a merge, may take this many times as long (PD: 10 min against 1 min). */
+/** The timeout of a merge or of a step that moves data, as a multiple of the normal timeout (PD: 10 min against 1 min). */
 const SLOW_STEP_FACTOR = 10;
-/** For a large Region, once for every so many bytes (PD: 6 s for each MiB; pd: pkg/schedule/operator/step.go). */
+/**
+ * For a large Region, a slow step gets one normal timeout per this many bytes (PD: 6 s for each MiB; pd: pkg/schedule/operator/step.go).
+ */
 const SLOW_STEP_BYTES = 10 * MIB;
 
 /**
- * What PD wants by itself it asks for again after these, as long as the step may take. A leader that has just been elected has not heard
- * from its followers yet, and takes them all for in need of a snapshot.
+ * Transient failures, after which PD retries a step of its own operators until the step times out. For example, a newly elected leader has
+ * had no response from its followers yet, and assumes that they all need a snapshot.
  */
 const PASSING: readonly CancelStatement[0][] = ['cancel.not-leader', 'cancel.voters-need-snapshot'];
 
-/** What the scheduler needs of the rest of PD. */
+/** The other parts of PD that the operator scheduler uses. */
 export interface SchedulerWorld {
   readonly regions: RegionService;
   readonly ids: IdAllocator;
-  /** The joint state checker is on, and no unsafe recovery halts it. */
+  /** True if the joint state checker is enabled and no unsafe recovery is in progress. */
   readonly leavesJointStates: boolean;
   mayLead(region: Region, store: StoreId): boolean;
   isTiFlash(store: StoreId): boolean;
-  /** It is gone for good. */
+  /** True if the store is Tombstone. */
   isGone(store: StoreId): boolean;
   processOf(store: StoreId): ProcessId | null;
 }
 
 /**
- * Turns requests into operators and sees them through.
+ * Turns requests into operators, and drives each operator until it finishes or is cancelled.
  *
  * ```
  *   admin ──▶ refused (cancelled at once, with the reason)
@@ -77,17 +79,17 @@ export class Scheduler {
     this.lastId = lastId;
   }
 
-  /** In order of creation. */
+  /** Returns the running operators, in order of creation. */
   operators(): readonly Operator[] {
     return this.book.all();
   }
 
-  /** How many there are. */
+  /** The number of running operators. */
   get running(): number {
     return this.book.size;
   }
 
-  /** Why the request would be refused now; null when it would not. */
+  /** Returns why the request would be refused now, or null if it would be accepted. */
   refusal(
     region: RegionId,
     step: Step | Order,
@@ -109,18 +111,18 @@ export class Scheduler {
     return refusal(region, step, world.regions.table, (store) => world.processOf(store) !== null);
   }
 
-  /** It has an operator that one of this priority would not replace. */
+  /** True if the Region has an operator that one of `priority` would not replace. */
   isBusy(region: RegionId, priority: Priority = PRIORITY.medium): boolean {
     const operator = this.book.of(region);
     return operator !== null && priorityOf(operator.says) >= priority;
   }
 
-  /** Operators of one kind that are under way. */
+  /** Counts the running operators of one kind. */
   count(kind: OperatorKind): number {
     return this.book.all().filter((operator) => operator.kind === kind).length;
   }
 
-  /** A checker or scheduler wants something; false when it cannot be begun. */
+  /** Starts the operator that a checker or scheduler proposes. Returns false if it cannot start. */
   propose(proposal: Proposal, world: SchedulerWorld, ctx: ActorContext): boolean {
     const { region, step, says, kind } = proposal;
     const row = world.regions.table.byId(region);
@@ -173,7 +175,7 @@ export class Scheduler {
     this.onRegion(origin.id, world, ctx);
   }
 
-  /** Each step has its own time. */
+  /** Sets the timeout of the operator's current step. */
   private watch(operator: Operator, world: SchedulerWorld, ctx: ActorContext): void {
     const { id, kind, origin, step, then } = operator;
     const timer: OperatorTimer = { kind: 'pd.operator-timeout', operator: id, left: then.length };
@@ -184,7 +186,7 @@ export class Scheduler {
     ctx.setTimer(this.timeoutUs * (slow ? Math.max(SLOW_STEP_FACTOR, bySize) : 1), timer);
   }
 
-  /** The picture of this Region is new: go on with, finish, cancel or push again what concerns it. */
+  /** Handles a new report of a Region: advances, finishes or cancels its operator, or sends the current step again. */
   onRegion(region: RegionId, world: SchedulerWorld, ctx: ActorContext): void {
     let operator: Operator | null = this.book.of(region);
     if (operator === null) {
@@ -209,7 +211,7 @@ export class Scheduler {
     else if (operator.origin.id === region) this.push(operator, world, ctx);
   }
 
-  /** Nobody sees to a Region in a joint state: get it out (PD's joint state checker). */
+  /** Starts an operator to leave the joint state, for a Region that is in one and has no operator (PD's joint state checker). */
   private checkJoint(region: RegionId, world: SchedulerWorld, ctx: ActorContext): void {
     const row = world.regions.table.byId(region);
     if (!world.leavesJointStates || row === null || row.leaderStore === 0 || !isInJointConsensus(row.region))
@@ -237,12 +239,14 @@ export class Scheduler {
     return new Scheduler(this.timeoutUs, this.book.clone(), this.lastId);
   }
 
-  /** For the PD that starts after this one crashed: operators are forgotten, their ids are not used again. */
+  /** Returns the scheduler of a restarted PD, which has no operators and does not reuse their ids. */
   afterCrash(): Scheduler {
     return new Scheduler(this.timeoutUs, new OperatorBook(), this.lastId);
   }
 
-  /** The steps, filled in with what only PD knows: the target's newest metadata, ids of new peers; or why there are none. */
+  /**
+   * Returns the steps of a request, with the merge target's newest metadata and the new peers' ids filled in, or why it cannot be planned.
+   */
   private planned(
     step: Step | Order,
     row: RegionRow,
@@ -252,7 +256,7 @@ export class Scheduler {
     if (step.type === 'merge') {
       const target = world.regions.table.byId(step.target.id);
       if (target === null) return ['cancel.region-gone', step.target.id];
-      // A merge joins replicas that lie on the same stores.
+      // A merge needs both Regions' replicas on the same stores, so the source's move first.
       const first = this.changed(row, changesTowards(row.region, target.region), world);
       return isPlan(first) ? [...first, { type: 'merge', target: target.region }] : first;
     }
@@ -281,7 +285,7 @@ export class Scheduler {
     );
   }
 
-  /** Sends the step to the leader. Once the Region changed (a merge was prepared) there is nothing left to ask. */
+  /** Sends the current step to the Region's leader. Sends nothing once the epoch has changed, as it does when a merge is prepared. */
   private push(operator: Operator, world: SchedulerWorld, ctx: ActorContext): void {
     const row = world.regions.table.byId(operator.origin.id);
     if (row === null || row.leaderStore === 0 || !sameEpoch(row.region.epoch, operator.origin.epoch)) return;
@@ -318,7 +322,7 @@ export class Scheduler {
   }
 }
 
-/** Steps are objects; a statement begins with its name. */
+/** True if `planned` is a list of steps. Steps are objects, while a statement starts with a string id. */
 function isPlan(planned: readonly Step[] | CancelStatement): planned is readonly Step[] {
   return typeof planned[0] !== 'string';
 }

@@ -3,14 +3,16 @@ import { regionScore } from '../../model/placement/score.ts';
 import { diskUsageOf } from '../../model/placement/store-spec.ts';
 import type { StoreRecord } from './disk.ts';
 
-/** How full a store is to PD. One without a disk in the document is as full as its replicas are large, and never runs out of space. */
+/**
+ * PD's view of a store's space. A store without a disk in the scenario is scored by the size of its replicas, and never runs out of space.
+ */
 
 type Sized = Pick<StoreRecord, 'disk' | 'regionWeight'>;
 
 const PERMILLE = 1_000;
 const ENOUGH_MIB = 8 * 1_024;
 
-/** The region score of a store that holds `regionMib`, with `deltaMib` more. */
+/** Returns the region score of a store that holds `regionMib`, after adding `deltaMib`. */
 export function scoreOf(
   { disk, regionWeight: weight = 1 }: Sized,
   regionMib: number,
@@ -26,7 +28,7 @@ export function scoreOf(
   return regionScore(scored, settings, deltaMib);
 }
 
-/** A store with few replicas is spared while it has 8 GiB free (pd: pkg/core/store.go, IsLowSpace). */
+/** True if the store is low on space. A store with few replicas is exempt while over 8 GiB is free (pd: pkg/core/store.go, IsLowSpace). */
 export function isLowOnSpace(
   { disk }: Sized,
   regionMib: number,

@@ -29,23 +29,23 @@ import type { DownTimer } from './store-book.ts';
 
 /** PD's own settings, and what it learns from its stores: the size at which they split Regions. */
 export type PdSettings = Pick<SystemConfig, 'pd'> & {
-  /** Those of another cluster in the same run: the trace and the checks know a Region by its id alone. */
+  /**
+   * The Region ids of another cluster in the same run. They must not be reused, because the trace and the checks identify a Region by id
+   * alone.
+   */
   readonly reservedRegionIds?: IdRange;
   readonly store?: Pick<SystemConfig['store'], 'regionSplitBytes'>;
   readonly placement?: Placement;
-  /** Only in a cluster with readers. */
+  /** The settings for readers. Present only in a cluster with readers. */
   readonly readers?: Pick<SystemConfig['reads'], 'gcNoticeUs'>;
 };
 
-/**
- * What the member that leads PD knows of the cluster: Regions, stores, ids, operators and schedulers. `service.ts` changes it; the
- * engine only asks it questions.
- */
+/** The PD leader's state: Regions, stores, ids, operators and schedulers. `service.ts` changes it, and the engine only queries it. */
 export class PdState {
   ids: IdAllocator;
   regionService: RegionService;
   stores: StoreRegistry;
-  /** Null: none is under way. */
+  /** The unsafe recovery in progress, or null. */
   recovery: UnsafeRecovery | null = null;
 
   constructor(
@@ -64,12 +64,12 @@ export class PdState {
     return new PdState(disk, new Scheduler(pd.operatorTimeoutUs), patrol, reservedRegionIds);
   }
 
-  /** After a crash or an election: operators are forgotten, and who leads the Regions is learnt from heartbeats. */
+  /** Returns the state after a crash or an election. Operators are lost, and the Regions' leaders are learned again from heartbeats. */
   anew(disk: PdDisk): PdState {
     return new PdState(disk, this.scheduler.afterCrash(), this.patrol.anew(disk.schedule), this.ids.reserved);
   }
 
-  /** The Regions of a new cluster; `leaders[i]` is the store expected to lead `regions[i]`. */
+  /** Installs the Regions of a new cluster. `leaders[i]` is the store expected to lead `regions[i]`. */
   bootstrap(regions: readonly Region[], leaders: readonly StoreId[], known?: Known): void {
     if (known !== undefined)
       this.stores = new StoreRegistry(new Map(known.stores.map((each) => [each.store, each])));
@@ -87,7 +87,7 @@ export class PdState {
     });
   }
 
-  /** This member leads no more: its operators are another's to order. */
+  /** Drops all operators when this member stops being the leader. */
   forgetOperators(): void {
     this.scheduler = this.scheduler.afterCrash();
   }
@@ -101,12 +101,12 @@ export class PdState {
     return copy;
   }
 
-  /** What checkers and schedulers see. */
+  /** Returns the parts of PD that checkers and schedulers read. */
   around(nowUs: number): Around {
     return { scheduler: this.scheduler, records: this.stores.all(), world: this.world(nowUs) };
   }
 
-  /** What operators need to know. */
+  /** Returns the parts of PD that running operators need. */
   world(nowUs: number): SchedulerWorld {
     const { picture } = this.patrol;
     return {
@@ -120,14 +120,14 @@ export class PdState {
     };
   }
 
-  /* ---- looking ------------------------------------------------------------------------------------ */
+  /* ---- queries ------------------------------------------------------------------------------------ */
 
-  /** Every Region PD knows, in key order. */
+  /** Returns every Region that PD knows, in key order. */
   regions(): readonly RegionRoute[] {
     return this.regionService.allRoutes();
   }
 
-  /** Keys written to the Region between its two newest heartbeats. */
+  /** Returns the number of keys written to the Region between its last two heartbeats. */
   writtenKeysOf(region: RegionId): number {
     return this.patrol.picture.writtenKeysOf(region);
   }
@@ -141,22 +141,22 @@ export class PdState {
     return row === null ? null : { region: row.region, leaderStore: row.leaderStore };
   }
 
-  /** Process of a registered store, null when it has not announced itself. */
+  /** Returns a store's process, or null if the store has not registered. */
   processOf(store: StoreId): ProcessId | null {
     return this.stores.processOf(store);
   }
 
-  /** The zone that a store's label names, null when it has not announced itself. */
+  /** Returns a store's zone label, or null if the store has not registered. */
   zoneOf(store: StoreId): string | null {
     return this.stores.get(store)?.zone ?? null;
   }
 
-  /** Why an admin request would be refused now, null when it would be accepted. */
+  /** Returns why an admin request would be refused now, or null if it would be accepted. */
   refusal(region: RegionId, step: Step | Order): RefusalStatement | null {
     return this.scheduler.refusal(region, step, this.world(0));
   }
 
-  /** How a store stands with PD; null: it has not announced itself. */
+  /** Returns a store's state, eviction and labels in PD, or null if the store has not registered. */
   storeStanding(store: StoreId): StoreStanding | null {
     const record = this.stores.get(store);
     if (record === null) return null;
@@ -168,7 +168,9 @@ export class PdState {
     };
   }
 
-  /** Null unless PD misses the heartbeats of a store that it has not given up yet. */
+  /**
+   * Returns the time left until a disconnected store counts as down. Returns null for any other store, and for one that is being removed.
+   */
   downTimerOf(store: StoreId, nowUs: number): DownTimer | null {
     const record = this.stores.get(store);
     return record === null || record.leaving !== undefined
@@ -176,12 +178,12 @@ export class PdState {
       : this.patrol.picture.downTimerOf(record, nowUs);
   }
 
-  /** Stores that a person keeps free of leaders. */
+  /** Returns the stores whose leaders an administrator has asked to evict. */
   evicted(): readonly StoreId[] {
     return this.patrol.picture.schedule.evicted;
   }
 
-  /** The store whose leaders evict-slow-store would move away, while that scheduler is off; else null. */
+  /** If evict-slow-store is disabled, returns the store whose leaders it would evict. Otherwise returns null. */
   unevictedSlowStore(nowUs: number): StoreId | null {
     const { picture } = this.patrol;
     if (picture.isOn('evict-slow-store')) return null;
@@ -190,7 +192,7 @@ export class PdState {
     return info.regions.some(({ leaderStore }) => leaderStore === store) ? store : null;
   }
 
-  /** Why a store cannot be taken out of service, or kept in it; null when it can. */
+  /** Returns why a store cannot be taken out of service, or null if it can. */
   whyNotLeave(store: StoreId): RefusalStatement | null {
     const { maxReplicas, withoutLeaders } = this.patrol.picture;
     return this.stores.whyNotLeave(store, maxReplicas, withoutLeaders);
@@ -204,7 +206,7 @@ export class PdState {
     return this.stores.whyNotStay(store);
   }
 
-  /** Why these cannot be given up as lost; null when they can. */
+  /** Returns why an unsafe recovery cannot remove these stores, or null if it can. */
   whyNotFailed(stores: readonly StoreId[], nowUs: number): RefusalStatement | null {
     if (this.recovery !== null) return ['no.recovery-twice'];
     const { picture } = this.patrol;
@@ -217,17 +219,17 @@ export class PdState {
     return stores.length === 0 ? ['no.stores-named'] : null;
   }
 
-  /** An unsafe recovery gave up the store of this process. */
+  /** True if an unsafe recovery has removed the store of this process. */
   hasFailed(process: ProcessId): boolean {
     return this.stores.failed.some((store) => this.processOf(store) === process);
   }
 
-  /** An operator is under way for the Region. */
+  /** True if the Region has a running operator. */
   isBusy(region: RegionId): boolean {
     return this.scheduler.isBusy(region);
   }
 
-  /** Schedulers and checkers that are on. */
+  /** Returns the enabled schedulers and checkers. */
   schedulers(): readonly PdSchedulerName[] {
     return this.patrol.on;
   }
@@ -236,7 +238,10 @@ export class PdState {
     return this.scheduler.operators().map(({ says }) => says);
   }
 
-  /** Whether a store is yet to be emptied, or the rule checker has a Region that does not meet its rules or has a replica on a store that is down. */
+  /**
+   * True if a store is still being emptied, or the rule checker must repair a Region that violates its rules or has a replica on a down
+   * store.
+   */
   hasWorkLeft(nowUs: number): boolean {
     const { picture } = this.patrol;
     const info = picture.info(this.around(nowUs), nowUs);
@@ -248,12 +253,12 @@ export class PdState {
     );
   }
 
-  /** Why schedulers that are on do nothing now. */
+  /** Returns the enabled schedulers that have nothing to propose now, each with its reason. */
   idle(nowUs: number): readonly Idle[] {
     return idleSchedulers(this.patrol.picture, this.around(nowUs), nowUs);
   }
 
-  /** Why the checkers leave a Region as it is. */
+  /** Returns why the checkers propose nothing for a Region. */
   idleAbout(region: RegionId, nowUs: number): readonly Idle[] {
     return idleCheckers(region, this.patrol.picture, this.around(nowUs), nowUs);
   }

@@ -6,17 +6,17 @@ import type { StoreRecord } from './disk.ts';
 import type { StoreHeartbeat } from './msg.ts';
 
 /**
- * How a store looks to PD, by the age of its last heartbeat:
+ * A store's liveness in PD, by the age of its last heartbeat:
  *
  *     up ──storeDisconnectedUs──▶ disconnected ──maxStoreDownUs──▶ down
  *      ▲                              │                             │
  *      └───────────── a heartbeat ────┴─────────────────────────────┘
  *
- * Nothing new is sent to a disconnected store; the replicas of one that is down are made up elsewhere.
+ * A disconnected store gets no new replicas or leaders. The replicas of a store that is down are replaced on other stores.
  */
 export type StoreState = 'up' | 'disconnected' | 'down';
 
-/** What is left of `max-store-down-time`. */
+/** The remaining and the full `max-store-down-time` of a disconnected store. */
 export interface DownTimer {
   readonly leftUs: number;
   readonly fullUs: number;
@@ -25,43 +25,50 @@ export interface DownTimer {
 export interface StoreFacts {
   readonly store: StoreId;
   readonly zone: ZoneId;
-  /** With its zone. */
+  /** The store's labels, including its zone. */
   readonly labels: Labels;
   readonly state: StoreState;
-  /** Offline: it is being emptied and gets nothing new. */
+  /** True if the store is being emptied, so that it gets no new replicas or leaders. */
   readonly leaving: boolean;
-  /** A scheduler keeps it free of leaders. */
+  /** True if a scheduler evicts the store's leaders. */
   readonly evicted: boolean;
-  /** 1: quick; from 80 on it counts as slow; 100: as slow as can be (TiKV's slow score). */
+  /** TiKV's slow score, from 1 (healthy) to 100. From 80 on, the store counts as slow. */
   readonly slowScore: number;
 }
 
-/** What costs a store a snapshot comes one after the other (PD's store limit). */
+/** The two store limits of PD, which throttle adding peers to a store and removing peers from it. */
 export type LimitKind = 'add' | 'remove';
 
 const MINUTE_US = 60 * US_PER_S;
-/** Regions of this many MiB and less are empty to PD, and cost no limit; below the other they cost a fifth. */
+/** A Region of at most this size counts as empty, and uses none of a store limit. */
 export const EMPTY_MIB = 1;
+/** A Region of at most this size uses a fifth as much of a store limit as a larger one. */
 const SMALL_MIB = 20;
 const SMALL_SHARE = 5;
 
 type Entry = Pick<StoreRecord, 'store' | 'wasDown' | 'limits' | 'isLifted'>;
 
-/** How long a store's limit takes to allow one more Region. */
+/** Returns the time that a store limit takes to allow one more Region, in µs. */
 function regionUsOf(kind: LimitKind, { limits, isLifted }: Entry, config: PdConfig): number {
   if (kind === 'remove' && isLifted === true) return 0;
   const own = kind === 'add' ? limits?.addPeer : limits?.removePeer;
   return Math.floor(MINUTE_US / (own ?? config.storeLimitPerMinute));
 }
 
-/** What PD knows of stores beyond their names. In memory: a PD that starts believes in all of them for a while. */
+/**
+ * Tracks the stores' heartbeats, slow scores and store limits. It is kept in memory, so a new PD leader first assumes that the stores are
+ * up.
+ */
 export class StoreBook {
-  /** Last heartbeat (monotonic µs). */
+  /** The time of each store's last heartbeat (monotonic µs). */
   private seenUs = new Map<StoreId, number>();
-  /** When a store announced itself. Until its first heartbeat it gets nothing, but is not down: PD waits for it. */
+  /**
+   * The time at which each store registered. Until its first heartbeat, a new store may count as disconnected and get no replicas, but its
+   * max-store-down-time runs only from this time.
+   */
   private joinedUs = new Map<StoreId, number>();
   private slowScores = new Map<StoreId, number>();
-  /** When all that may be added to, or removed from, a store in one go may be again. */
+  /** By kind of limit and store, the time at which the limit's token bucket is full again. */
   private fullUs = new Map<string, number>();
   private startedUs = 0;
 
@@ -86,7 +93,7 @@ export class StoreBook {
     return silentUs > config.storeDisconnectedUs ? 'disconnected' : 'up';
   }
 
-  /** How long a disconnected store has until it counts as down; null for any other. */
+  /** Returns the time left until a disconnected store counts as down, or null if the store is not disconnected. */
   leftUntilDown(record: Entry, nowUs: number, config: PdConfig): number | null {
     const { store } = record;
     if (this.state(record, nowUs, config) !== 'disconnected') return null;
@@ -94,7 +101,7 @@ export class StoreBook {
     return sinceUs + config.maxStoreDownUs - nowUs;
   }
 
-  /** Of the stores that may have replicas. */
+  /** Returns the facts of the stores that may have replicas, in order of id. */
   facts(
     records: readonly StoreRecord[],
     evicted: readonly StoreId[],
@@ -116,11 +123,11 @@ export class StoreBook {
       .sort((a, b) => a.store - b.store);
   }
 
-  /** Whether the store may be given, or relieved of, one more peer now. Without a size it must have a whole Region's worth left. */
+  /** True if the store limit allows adding or removing one more peer now. Without a size, a full-sized Region is assumed. */
   mayChange(kind: LimitKind, record: Entry, nowUs: number, config: PdConfig, sizeMib?: number): boolean {
     const regionUs = regionUsOf(kind, record, config);
     const costUs = sizeMib === undefined ? regionUs : this.costUs(kind, record, sizeMib, nowUs, config);
-    // What may be changed in a second may be changed at once, and one Region always.
+    // The limit allows a burst of one second's worth, and always at least one Region.
     const aheadUs = Math.max(US_PER_S, regionUs) - costUs;
     return costUs === 0 || (this.fullUs.get(`${kind} ${record.store}`) ?? 0) <= nowUs + aheadUs;
   }
@@ -131,7 +138,10 @@ export class StoreBook {
     if (costUs > 0) this.fullUs.set(key, Math.max(nowUs, this.fullUs.get(key) ?? 0) + costUs);
   }
 
-  /** On a store that is down, no replica counts as more than a small one (pd: pkg/schedule/operator/step.go, RemovePeer.Influence). */
+  /**
+   * Returns how much of a store limit a replica uses, as time. Removing one from a store that is down costs at most as much as a small
+   * Region (pd: pkg/schedule/operator/step.go, RemovePeer.Influence).
+   */
   private costUs(kind: LimitKind, record: Entry, sizeMib: number, nowUs: number, config: PdConfig): number {
     if (sizeMib <= EMPTY_MIB) return 0;
     const regionUs = regionUsOf(kind, record, config);

@@ -10,16 +10,16 @@ import type { RegionRow } from './operators.ts';
 
 const STORE_BYTES = 64;
 
-/** How far an Offline store is. Frozen. */
+/** An immutable record of the progress in emptying an Offline store. */
 export interface Emptying {
   readonly store: StoreId;
   readonly replicas: number;
-  /** When it last had fewer than before, or this PD first counted them (monotonic µs). */
+  /** The time at which the replica count last fell, or this PD leader first counted it (monotonic µs). */
   readonly sinceUs: number;
 }
 
 /**
- * The stores of the cluster, as they announced themselves, and whether they stay (pd: server/cluster/cluster.go):
+ * The registered stores of the cluster, and the state of each (pd: server/cluster/cluster.go):
  *
  *     Up ──store delete──▶ Offline ──no Region has a replica there──▶ Tombstone
  *      ▲                      │
@@ -37,7 +37,7 @@ export class StoreRegistry {
     return [...this.records.values()];
   }
 
-  /** Process of a registered store, null when it has not announced itself. */
+  /** Returns a store's process, or null if the store has not registered. */
   processOf(store: StoreId): ProcessId | null {
     return this.records.get(store)?.process ?? null;
   }
@@ -50,12 +50,12 @@ export class StoreRegistry {
     return isTiFlash({ labels: this.records.get(store)?.labels ?? {} });
   }
 
-  /** Stores that are not gone for good. */
+  /** The stores that are not Tombstone. */
   get living(): readonly StoreId[] {
     return this.all().flatMap(({ store, leaving }) => (leaving === 'tombstone' ? [] : [store]));
   }
 
-  /** Stores that an unsafe recovery gave up. */
+  /** The stores that an unsafe recovery removed. */
   get failed(): readonly StoreId[] {
     return this.all().flatMap(({ store, failed }) => (failed === true ? [store] : []));
   }
@@ -64,7 +64,7 @@ export class StoreRegistry {
     return [...this.emptying.values()];
   }
 
-  /** Some store's replicas are to go elsewhere. */
+  /** True if some store is Offline or was removed by an unsafe recovery, so that its replicas must move. */
   get leaving(): boolean {
     return [...this.records.values()].some(({ leaving, failed }) => leaving === 'offline' || failed === true);
   }
@@ -87,13 +87,13 @@ export class StoreRegistry {
     if (record?.wasDown === true) this.keep({ ...record, wasDown: false }, ctx);
   }
 
-  /** pd-ctl `store label`: where the store counts as being, until it restarts. */
+  /** Handles pd-ctl `store label`: overrides the store's zone until the store restarts. */
   label(store: StoreId, zone: string, ctx: ActorContext): void {
     const record = this.records.get(store);
     if (record !== undefined) this.keep({ ...record, zone }, ctx);
   }
 
-  /** Why a store cannot be taken out of service; null when it can. */
+  /** Returns why a store cannot be taken out of service, or null if it can. */
   whyNotLeave(store: StoreId, maxReplicas: number, evicted: readonly StoreId[]): RefusalStatement | null {
     const record = this.records.get(store);
     if (record === undefined) return ['no.store', store];
@@ -119,14 +119,17 @@ export class StoreRegistry {
     ctx.trace({ kind: 'pd.store-state', pd: ctx.self, store, state: leaving ? 'Offline' : 'Up' });
   }
 
-  /** `store limit all` overwrites each store's own limits, also one that `store delete` has lifted (pd: server/config/persist_options.go). */
+  /**
+   * Clears each store's own limits, as `store limit all` does, including one that `store delete` lifted (pd:
+   * server/config/persist_options.go).
+   */
   dropOwnLimits(ctx: ActorContext): void {
     for (const record of this.all())
       if (record.limits !== undefined || record.isLifted === true)
         this.keep({ ...record, limits: undefined, isLifted: false }, ctx);
   }
 
-  /** Unsafe recovery does not wait until the store is empty. */
+  /** Makes a store Tombstone for an unsafe recovery, without waiting until it is empty. */
   giveUp(store: StoreId, ctx: ActorContext): void {
     const record = this.records.get(store);
     if (record === undefined || record.leaving === 'tombstone') return;
@@ -134,7 +137,7 @@ export class StoreRegistry {
     ctx.trace({ kind: 'pd.store-state', pd: ctx.self, store, state: 'Tombstone' });
   }
 
-  /** Stores that have been emptied are gone for good. */
+  /** Counts the replicas on each Offline store, and makes the empty ones Tombstone. */
   bury(regions: readonly RegionRow[], ctx: ActorContext): void {
     for (const record of [...this.records.values()]) {
       if (record.leaving !== 'offline') continue;
@@ -165,11 +168,11 @@ export class StoreRegistry {
 
 export interface StoreStanding {
   readonly state: 'Up' | 'Offline' | 'Tombstone';
-  /** Kept free of leaders. */
+  /** True if a scheduler evicts the store's leaders. */
   readonly evicted: boolean;
-  /** Beside its zone. */
+  /** The store's labels other than its zone. */
   readonly labels: Labels;
 }
 
-/** As PD names them. */
+/** PD's names for the states of a store that is being removed. */
 export const STATES = { offline: 'Offline', tombstone: 'Tombstone' } as const;

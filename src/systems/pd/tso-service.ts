@@ -21,7 +21,7 @@ interface Waiting {
 
 export interface TsoTimer {
   readonly kind: 'pd.tso-tick';
-  /** The reign it was set in: a later one has its own. */
+  /** The number of the leadership period that set this timer. A timer from an earlier period is ignored. */
   readonly reign: number;
 }
 
@@ -30,9 +30,9 @@ export class TsoService {
   private readonly config: PdConfig;
   private readonly cluster: ClusterName;
   private allocator: TsoAllocator;
-  /** Not served yet: the window is not saved, or the grant does not fit into the current millisecond. */
+  /** Requests that wait, because the window is not saved yet or the grant does not fit into the current millisecond. */
   private waiting: Waiting[] = [];
-  /** Until then (monotonic µs) nobody else can lead; a PD of one member always does. */
+  /** The end of the leader's lease (monotonic µs), before which no other member can lead. `Infinity` if PD has one member. */
   leaseUntilUs = Infinity;
   private reign = 0;
   private readonly rules: RuleSet;
@@ -56,7 +56,7 @@ export class TsoService {
     return this.allocator.savedMs;
   }
 
-  /** Begins to serve in a reign, `savedMs` being what its predecessors saved. */
+  /** Starts to serve as the new leader. `savedMs` is the window bound that earlier leaders saved. */
   start(savedMs: number, ctx: ActorContext): void {
     this.reign++;
     const boundMs = this.allocator.begin(ctx.wallMs(), savedMs);
@@ -64,7 +64,7 @@ export class TsoService {
     this.arm(ctx);
   }
 
-  /** Leadership is over: who waits must ask another member. */
+  /** Stops serving when leadership ends, and fails the waiting requests so that their clients ask another member. */
   stop(ctx: ActorContext): void {
     const waiting = this.waiting;
     this.waiting = [];
@@ -84,7 +84,7 @@ export class TsoService {
     this.arm(ctx);
   }
 
-  /** `revision`: etcd's, 0 on an own disk. */
+  /** Handles a saved window bound. `revision` is the etcd revision of the write, or 0 if it went to this member's disk. */
   onSaved(boundMs: number, revision: number, ctx: ActorContext): void {
     this.allocator.onSaved(boundMs);
     const { cluster } = this;
@@ -98,7 +98,7 @@ export class TsoService {
       this.answer(from, id, TS_ZERO, 0, ['tso.too-many', count], ctx);
       return;
     }
-    // Those who came before must get the smaller timestamps.
+    // Queue behind waiting requests, so that earlier requests get smaller timestamps.
     if (this.waiting.length > 0 || !this.grant(from, id, count, ctx)) {
       this.waiting.push({ from, id, count, attempts: 0 });
     }
@@ -116,7 +116,7 @@ export class TsoService {
   private grant(from: ProcessId, id: number, count: number, ctx: ActorContext): boolean {
     const last = this.allocator.grant(count);
     if (last === null) return false;
-    // Generated is not granted: the lease may have run out meanwhile, in a long pause.
+    // Check the lease after generating the timestamps, because it may have expired during a long pause.
     if (ctx.monotonicUs() >= this.leaseUntilUs && ruleOn(this.rules, 'R-TSO-POSTCHECK')) {
       ctx.sometimes('pd.lease-ended-before-grant');
       this.answer(from, id, TS_ZERO, 0, ['tso.not-leader'], ctx);

@@ -11,24 +11,25 @@ import type { Survivor } from './recovery-plan.ts';
 import type { RegionService } from './region-service.ts';
 import type { StoreRegistry } from './store-registry.ts';
 
-/** How long it may take: --timeout 300 s, five times as long as an operator's step. */
+/** The timeout of a recovery, in timeouts of an operator step. By default that gives PD's --timeout of 300 s. */
 const PATIENCE = 5;
 
 /**
- * Regions that have lost most of their voters for good go on with the replicas that are left, and what only the lost ones had is gone
- * (pd: pkg/unsaferecovery/unsafe_recovery_controller.go). In each round every living store reports its replicas with its next
- * heartbeat, and PD orders the first of these that is needed:
+ * The state of an unsafe recovery. Regions that have permanently lost their quorum continue with the surviving replicas, and writes that
+ * only the lost replicas had are lost (pd: pkg/unsaferecovery/unsafe_recovery_controller.go). In each round every surviving store reports
+ * its replicas after its next heartbeat, and PD starts the first of these stages that is needed:
  *
  *     destroy TiFlash replicas that would lead ──▶ force leaders ──▶ destroy replicas that newer Regions overlap
  *       ──▶ create empty Regions in the holes ──▶ finished
  *
- * Frozen: each step makes a new one. It is kept in memory only, so a change of PD's leader ends it.
+ * The record is immutable, so each step returns a new one. It is kept only in memory, so a change of PD's leader ends the recovery.
  */
 export interface UnsafeRecovery {
-  /** The stores that this recovery gives up, and the same with those of earlier ones. */
+  /** The stores that this recovery removes. */
   readonly named: readonly StoreId[];
+  /** The stores that this and all earlier recoveries removed. */
   readonly failed: readonly StoreId[];
-  /** Stores that have to report. */
+  /** The surviving stores, all of which must report in each round. */
   readonly living: readonly StoreId[];
   readonly round: number;
   readonly roundBeganUs: number;
@@ -43,7 +44,7 @@ export interface Recovering {
   readonly ids: IdAllocator;
 }
 
-/** Null when no store is left to recover on. */
+/** Starts an unsafe recovery that removes the `named` stores. Returns null if no store survives. */
 export function beginRecovery(
   named: readonly StoreId[],
   stores: StoreRegistry,
@@ -62,7 +63,7 @@ export function beginRecovery(
   return { named, failed, living, round: 1, roundBeganUs: nowUs, reports: new Map(), untilUs };
 }
 
-/** Null when the time is over. */
+/** Checks the recovery's deadline. Returns null if it has timed out. */
 export function onTick(recovery: UnsafeRecovery, config: PdConfig, ctx: ActorContext): UnsafeRecovery | null {
   const { living, reports, roundBeganUs, untilUs } = recovery;
   const nowUs = ctx.monotonicUs();
@@ -73,7 +74,7 @@ export function onTick(recovery: UnsafeRecovery, config: PdConfig, ctx: ActorCon
   return null;
 }
 
-/** A store's heartbeat. Null when it comes from one that was said to be lost. */
+/** Handles a store's heartbeat by requesting its report. Returns null, which aborts the recovery, if the store was declared failed. */
 export function onHeard(
   recovery: UnsafeRecovery,
   store: StoreId,
@@ -90,7 +91,7 @@ export function onHeard(
   return recovery;
 }
 
-/** Null when it has finished or failed. */
+/** Records a store's report, and starts the next stage once all have reported. Returns null if the recovery has finished or failed. */
 export function onReports(
   recovery: UnsafeRecovery,
   { store, round, peers }: PeerReports,
@@ -154,12 +155,12 @@ export function onReports(
   return { ...recovery, round: round + 1, roundBeganUs: ctx.monotonicUs(), reports: new Map() };
 }
 
-/** A store that takes learners only stands for TiFlash too. */
+/** True for a TiFlash store, and for a learner-only store, which also models TiFlash. */
 function isColumnar(store: StoreId, stores: StoreRegistry): boolean {
   return stores.isTiFlash(store) || stores.get(store)?.learners === true;
 }
 
-/** Each with one replica. Without ids it is left to the next round. */
+/** Creates an empty Region with one replica in each hole. If no ids are available, the next round tries again. */
 function create(
   holes: readonly KeyRange[],
   hosts: readonly StoreId[],
@@ -171,7 +172,7 @@ function create(
   tell(['recovery.created', holes.map(formatKeyRange).join(', ')], ctx);
   holes.forEach((hole, i) => {
     const storeId = hosts[i % hosts.length] ?? 0;
-    // The real PD begins at version 1. Here records of earlier Regions stay in its storage, and would outrank that.
+    // Real PD starts at version 1. Here, records of earlier Regions stay in PD's storage and would supersede that version.
     const known = pd.regions.table.scan(hole.startKey, hole.endKey, Infinity);
     const version = known.reduce((most, { region }) => Math.max(most, region.epoch.version), 0) + 1;
     const region: Region = {
