@@ -2,7 +2,7 @@ import type { Ts } from '../../model/ts.ts';
 import type { NoTimestampReason } from '../../model/words/servers.ts';
 import { ruleOn, type RuleSet } from '../../model/config.ts';
 
-/** Consecutive timestamps of one physical tick: `next … end − 1` are unused. */
+/** A batch of consecutive timestamps with the same physical time. Those from `next` to `end − 1` are unused. */
 interface Batch {
   next: number;
   readonly end: number;
@@ -20,7 +20,7 @@ interface Batch {
 export class BatchList {
   private batches: Batch[] = [];
   private unused = 0;
-  /** Old batches below this start still wait to be cleared; only used when clear and insert are not atomic. */
+  /** Batches that start below this timestamp still have to be cleared. Used only without R-CLEAR-INSERT-ATOMIC. */
   private clearBelow = 0;
   private readonly capacity: number;
   private readonly rules: RuleSet;
@@ -39,13 +39,13 @@ export class BatchList {
     return this.batches.length;
   }
 
-  /** What `pop` would return, null when used up. */
+  /** Returns the timestamp that `pop` would return, without using it. */
   peek(): Ts | null {
     const first = this.batches[0];
     return first === undefined ? null : (first.next as Ts);
   }
 
-  /** The smallest unused timestamp, or null when used up. */
+  /** Removes and returns the smallest unused timestamp, or returns null if none is left. */
   pop(): Ts | null {
     const first = this.batches[0];
     if (first === undefined) return null;
@@ -56,9 +56,8 @@ export class BatchList {
   }
 
   /**
-   * Takes in the `count` consecutive timestamps ending at `last`. With `needFlush` everything cached before
-   * is discarded in the same step (R-CLEAR-INSERT-ATOMIC). Refused when it begins before the end of the
-   * newest cached batch: PD went back.
+   * Adds the `count` consecutive timestamps that end at `last`. With `needFlush`, all older batches are discarded in the same step
+   * (R-CLEAR-INSERT-ATOMIC). Returns an error if the batch starts before the newest one ends, which means that PD's timestamps fell back.
    */
   push(last: Ts, count: number, needFlush: boolean): NoTimestampReason | null {
     const next = last - count + 1;
@@ -83,7 +82,7 @@ export class BatchList {
     this.clearBelow = 0;
   }
 
-  /** The second half of a flush whose clear was not done together with its insert. */
+  /** Discards the old batches after a flush that did not clear them together with its insert. */
   finishClear(): void {
     while (this.batches.length > 0 && (this.batches[0] as Batch).next < this.clearBelow) this.dropOldest();
     this.clearBelow = 0;

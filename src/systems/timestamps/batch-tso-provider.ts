@@ -10,56 +10,56 @@ import { BatchList } from './batch-list.ts';
 export interface TsoCall {
   readonly id: number;
   readonly count: number;
-  /** True when what is cached now must not be issued after the answer. */
+  /** True if the timestamps that are cached now must not be issued after the response. */
   readonly flush: boolean;
 }
 
-/** One `requestRenew` that named a waiter and has come to its end. */
+/** The result of one `requestRenew` call that named a waiter. */
 export interface EndedRenew {
-  /** As the caller gave it. */
+  /** The waiter id that was passed to `requestRenew`. */
   readonly waiter: number;
   readonly flush: boolean;
   /**
-   * For a flush that worked: a timestamp of the fresh batch, for `update_max_ts`. Null for a plain renew (call `getTs`
-   * again) and for anything that failed.
+   * After a successful flush, a timestamp of the new batch, for `update_max_ts`. Null after a failure or a plain renew (call `getTs`
+   * again).
    */
   readonly ts: Ts | null;
-  /** Null when it worked. */
+  /** The reason for the failure, or null on success. */
   readonly error: BusyReason | null;
 }
 
-/** What the end of a PD call changed. */
+/** The effects of a finished call to PD. */
 export interface RenewOutcome {
-  /** In the order in which they were requested. */
+  /** The requests that this call finished, in the order in which they were made. */
   readonly ended: readonly EndedRenew[];
-  /** The call was a flush and worked: `ts.flushed`. It failed: `ts.flush-failed`. Null: it was no flush. */
+  /** The result of a flush, traced as `ts.flushed` or `ts.flush-failed`. Null if the call was not a flush. */
   readonly flush: 'flushed' | 'failed' | null;
-  /** First timestamp of the batch that was taken in, TS_ZERO when none was. */
+  /** The first timestamp of the batch that was added to the cache, or TS_ZERO if none was. */
   readonly firstTs: Ts;
-  /** Why nothing was taken in; null when it was. */
+  /** The reason that no batch was added, or null on success. */
   readonly error: NoTimestampReason | null;
-  /** Requests queued meanwhile: send this next. */
+  /** The next call to send, for the requests that were queued meanwhile, or null. */
   readonly next: TsoCall | null;
 }
 
-/** What of the settings is about batches. */
+/** The settings that control timestamp batches. */
 export type BatchConfig = Pick<CausalTsConfig, 'renewUs' | 'allocAheadUs' | 'batchMin' | 'batchMax'>;
 
 interface Request {
   readonly waiter: number | null;
-  /** How many timestamps its waiter takes. */
+  /** The number of timestamps that the waiter needs. */
   readonly count: number;
   readonly flush: boolean;
 }
 
-/** No list is longer than this, whatever the settings say (tikv: components/causal_ts/src/tso.rs). */
+/** The most batches that the cache holds, whatever the settings (tikv: components/causal_ts/src/tso.rs). */
 export const BATCH_LIST_MAX = 1024;
 
 const NOTHING: RenewOutcome = { ended: [], flush: null, firstTs: TS_ZERO, error: null, next: null };
 
 /**
- * The causal-timestamp provider of one store (docs/protocols/timestamps.md#cached-timestamps). Pure: it says which call to
- * send, the owner sends it and reports how it ended.
+ * The causal-timestamp provider of one store (docs/protocols/timestamps.md#cached-timestamps). It does no I/O: it returns
+ * each call to send, and the store sends it and reports the result.
  *
  * ```
  *              requestRenew                     onRenewed / onRenewFailed
@@ -84,11 +84,11 @@ export class BatchTsoProvider {
   private pops = 0;
   private issued: Ts = TS_ZERO;
   private hasFailed = false;
-  /** How many renews' worth of use is kept cached, and how many batches the list holds. */
+  /** The number of renew intervals for which timestamps are cached ahead. It is also the most batches that the cache holds. */
   readonly cacheMultiplier: number;
-  /** While false, a call asks only for what its waiters take, so that nothing is left over. */
+  /** True if timestamps are cached. If false, a call requests only what its waiters need, so that none are left over. */
   caches = true;
-  /** One call answers at most this many queued requests. The store sets it when it starts. */
+  /** The most queued requests that one call to PD serves. The store sets this when it starts. */
   mergeMax = Infinity;
 
   constructor(config: BatchConfig, rules: RuleSet) {
@@ -99,7 +99,7 @@ export class BatchTsoProvider {
     this.list = new BatchList(this.cacheMultiplier, rules);
   }
 
-  /** The smallest cached timestamp, or null when the cache is used up (then `requestRenew(false, waiter)`). */
+  /** Takes the smallest cached timestamp. Returns null if the cache is empty; the caller should then call `requestRenew(false, waiter)`. */
   getTs(): Ts | null {
     const ts = this.list.pop();
     if (ts !== null) {
@@ -110,9 +110,9 @@ export class BatchTsoProvider {
   }
 
   /**
-   * Asks for a fresh batch; with `needFlush` everything cached before its arrival is discarded. Returns the
-   * call to send to PD, or null when one is under way: then the request waits for the next one. `waiter`
-   * comes back in `ended`; leave it out for the background renew every `renewUs`.
+   * Requests a new batch. With `needFlush`, everything cached before it arrives is discarded. Returns the call to send to PD, or null if
+   * one is in flight, in which case the request waits for the next call. `waiter` is returned in `ended`. Omit it for the background renew
+   * every `renewUs`.
    */
   requestRenew(needFlush: boolean, waiter: number | null = null, count = 1): TsoCall | null {
     this.list.finishClear();
@@ -122,7 +122,7 @@ export class BatchTsoProvider {
     return this.call === null ? this.nextCall() : null;
   }
 
-  /** PD granted the `count` consecutive timestamps ending at `last`. An answer to a call given up is ignored. */
+  /** Handles PD's grant of the `count` consecutive timestamps that end at `last`. A response to an abandoned call is ignored. */
   onRenewed(id: number, last: Ts, count: number): RenewOutcome {
     if (this.call === null || this.call.id !== id) return NOTHING;
     const { flush } = this.call;
@@ -132,14 +132,14 @@ export class BatchTsoProvider {
     return this.finish(null, (last - count + 1) as Ts);
   }
 
-  /** The call had no answer, or PD refused it. A failed flush leaves nothing cached. */
+  /** Handles a call that PD refused or did not answer. A failed flush empties the cache. */
   onRenewFailed(id: number, reason: NoTimestampReason = ['tso.no-answer']): RenewOutcome {
     if (this.call === null || this.call.id !== id) return NOTHING;
     if (this.call.flush && ruleOn(this.rules, 'R-CLEAR-ON-FAILED-FLUSH')) this.list.clear();
     return this.finish(reason, TS_ZERO);
   }
 
-  /** Pops since the last batch was taken in. */
+  /** The number of timestamps taken since the last batch was added. */
   get usage(): number {
     return this.pops;
   }
@@ -149,7 +149,7 @@ export class BatchTsoProvider {
     return this.list.remain;
   }
 
-  /** Nothing is cached, and the last call brought nothing. */
+  /** True if the cache is empty and the last call to PD failed. */
   get isExhausted(): boolean {
     return this.hasFailed && this.list.remain === 0;
   }
@@ -159,7 +159,7 @@ export class BatchTsoProvider {
     return this.list.length;
   }
 
-  /** The timestamp `getTs` would return, null when used up. */
+  /** The timestamp that `getTs` would return, or null if the cache is empty. */
   get nextTs(): Ts | null {
     return this.list.peek();
   }
@@ -169,12 +169,12 @@ export class BatchTsoProvider {
     return this.issued;
   }
 
-  /** The call under way, null when idle. */
+  /** The call in flight, or null. */
   get outstanding(): TsoCall | null {
     return this.call;
   }
 
-  /** Requests waiting for the next call. */
+  /** The number of requests that wait for the next call. */
   get queued(): number {
     return this.queue.length;
   }
@@ -194,7 +194,7 @@ export class BatchTsoProvider {
     return copy;
   }
 
-  /** `clamp(usage × M − (flush ? 0 : remain), min, max)`. */
+  /** Returns the size of the next batch: `clamp(usage × cacheMultiplier − (flush ? 0 : remain), batchMin, batchMax)`. */
   private renewSize(flush: boolean): number {
     if (!this.caches) return this.calling.reduce((sum, { count }) => sum + count, 0);
     const wanted = this.pops * this.cacheMultiplier - (flush ? 0 : this.list.remain);

@@ -6,7 +6,7 @@ import { HybridClock } from './hybrid-clock.ts';
 describe('the hybrid clock of a store', () => {
   it('gives nothing out before it saw a TSO (1.2.4)', () => {
     const clock = new HybridClock();
-    // As a store does that is elected before PD has answered it.
+    // A store does this if it is elected before PD has responded.
     clock.advance(1 as Ts);
     expect([clock.ready, clock.next()]).toEqual([false, null]);
   });

@@ -1,8 +1,8 @@
 import { maxTs, type Ts, TS_ZERO, composeTs, physicalMs } from '../../model/ts.ts';
 
 /**
- * The hybrid logical clock of one store (docs/protocols/timestamps.md#hybrid-clocks): one number, counted up for every timestamp
- * given out, and lifted by what the store hears of.
+ * The hybrid logical clock of one store (docs/protocols/timestamps.md#hybrid-clocks): one number, which is incremented for
+ * each issued timestamp and raised to each higher timestamp that the store sees.
  *
  * ```
  *   next()      returns the clock, then clock + 1: the logical part may run over into the physical one
@@ -10,25 +10,25 @@ import { maxTs, type Ts, TS_ZERO, composeTs, physicalMs } from '../../model/ts.t
  *   refresh(t)  clock := max(clock, physical part of a TSO of PD)        every `hlcRefreshUs`
  * ```
  *
- * Alone it orders nothing between stores: that is what Region-Max-TS is for.
+ * The clock alone does not order writes across stores. Region-Max-TS does that.
  */
 export class HybridClock {
   private clock: Ts = TS_ZERO;
   private refreshed = false;
-  /** The last `advance` that moved its physical part, for the page. */
+  /** The last `advance` that raised the clock's physical part. The page shows it. */
   lifted: { readonly from: Ts; readonly to: Ts } | null = null;
 
-  /** What `next` would return; TS_ZERO before it has heard of any timestamp. */
+  /** The clock's current value, which `next` would return. TS_ZERO until the store has seen a timestamp. */
   get now(): Ts {
     return this.clock;
   }
 
-  /** False until one TSO was seen: the store serves no writes before. */
+  /** True once a TSO has arrived from PD. The store serves no writes before that. */
   get ready(): boolean {
     return this.refreshed;
   }
 
-  /** The next timestamp, null before the first refresh. */
+  /** Returns the next timestamp, or null before the first refresh. */
   next(): Ts | null {
     if (!this.ready) return null;
     const ts = this.clock;
@@ -41,7 +41,7 @@ export class HybridClock {
     if (to > this.clock) this.clock = to;
   }
 
-  /** A TSO came from PD: its physical part counts, 1 ms at least. */
+  /** Advances the clock to the physical part of a TSO from PD, and to at least 1 ms. */
   refresh(tso: Ts): void {
     this.refreshed = true;
     this.clock = maxTs(this.clock, composeTs(Math.max(1, physicalMs(tso)), 0));

@@ -1,9 +1,6 @@
 import type { TsoCall } from './batch-tso-provider.ts';
 
-/**
- * The provider's rules once more, the plainest way: every cached timestamp is listed on its own with the batch it
- * came with. For the twin test only.
- */
+/** A naive model of the timestamp provider, which lists every cached timestamp with its batch. A test compares the two. */
 export class SlowProvider {
   usage = 0;
   private cached: { ts: number; batch: number }[] = [];
@@ -31,7 +28,7 @@ export class SlowProvider {
     return first.ts;
   }
 
-  /** Notes the size that a call made at this moment must have. */
+  /** Records the batch size that a call made now is expected to have. */
   asked(call: TsoCall): void {
     if (this.sizes.has(call.id)) return;
     let size = this.usage * this.multiplier;
@@ -45,7 +42,7 @@ export class SlowProvider {
     return this.sizes.get(call.id);
   }
 
-  /** `last` null: the call failed. */
+  /** Ends a call. `last` is the last granted timestamp, or null if the call failed. */
   end(call: TsoCall, last: number | null): void {
     const old = this.cached;
     if (call.flush) this.cached = [];

@@ -4,12 +4,13 @@ import { ruleOn } from '../../model/config.ts';
 import type { Ts } from '../../model/ts.ts';
 import { LOGICAL_PER_TICK, TS_ZERO, composeTs } from '../../model/ts.ts';
 
-/** Differences of PD's clock up to this are ignored, and a save happens this long before the bound (pd: pkg/tso/tso.go). */
+/** PD ignores clock advances up to this size, and saves a new bound when it is this close to the old one (pd: pkg/tso/tso.go). */
 export const TSO_GUARD_MS = 1;
 
 /**
- * PD's timestamp oracle for one member: physical and logical in memory, and an upper bound that is durable
- * (docs/protocols/timestamps.md#timestamp-window). Pure: it says what to persist, the owner persists it and reports back.
+ * PD's timestamp oracle for one member: physical and logical time in memory, and a durable upper bound
+ * (docs/protocols/timestamps.md#timestamp-window). It does no I/O: it returns each bound to persist, and the caller reports
+ * when that is durable.
  *
  * ```
  *              begin(wall)            onSaved
@@ -30,11 +31,11 @@ export class TsoAllocator {
   /** The last logical value granted within `physical`. */
   private logical = 0;
   private savedBoundMs: number;
-  /** A save under way: the new bound, and the physical value to adopt when it is durable. */
+  /** The save in progress, or null: the new bound, and the physical time to adopt once it is durable. */
   private saving: { readonly boundMs: number; readonly physicalMs: number } | null = null;
   private active = false;
 
-  /** `savedMs`: the bound found on disk, 0 when there is none. `windowMs`: how far ahead a new bound lies. */
+  /** `savedMs` is the bound found on disk, or 0. `windowMs` is how far ahead of the physical time each new bound is set. */
   constructor(windowMs: number, savedMs: number, rules: RuleSet) {
     this.windowMs = windowMs;
     this.savedBoundMs = savedMs;
@@ -64,9 +65,8 @@ export class TsoAllocator {
   }
 
   /**
-   * Becomes the issuer, `savedMs` being the durable bound found now: returns the bound to persist. Serving begins when
-   * that is durable. Null when memory is still there from an earlier reign and taken for good, which
-   * happens only where it is not cleared (R-TSO-CLEAR).
+   * Starts to issue timestamps above the durable bound `savedMs`. Returns a new bound to persist, and serving begins once that is durable.
+   * Without R-TSO-CLEAR, the state of an earlier leadership can survive. It is then reused without a save, and the result is null.
    */
   begin(wallMs: number, savedMs = this.savedBoundMs): number | null {
     assert(!this.active && this.saving === null, 'the allocator begins once in a reign');
@@ -78,14 +78,14 @@ export class TsoAllocator {
     this.savedBoundMs = savedMs;
     const next = syncFirst && wallMs - savedMs < TSO_GUARD_MS ? savedMs + 1 : wallMs;
     if (!syncFirst) {
-      // The wrong way round: memory is served, or set and served, before the bound was looked at.
+      // Without R-TSO-SYNC-FIRST, serving starts from the in-memory time or the wall clock, without regard to the saved bound.
       if (this.physical === 0) this.physical = Math.max(1, next);
       this.active = true;
     }
     return this.save(Math.max(1, next));
   }
 
-  /** Leadership is over: grants end, and memory is zeroed unless that rule is off. */
+  /** Stops granting when leadership ends, and zeroes the in-memory time (R-TSO-CLEAR). */
   stop(): void {
     this.active = false;
     this.saving = null;
@@ -95,15 +95,15 @@ export class TsoAllocator {
   }
 
   /**
-   * The update loop's last turn, after leadership was lost. Where memory counts only once it is synced there is nothing
-   * to update; without that rule it writes what was just zeroed (pd#4885).
+   * Models the update loop's last tick after leadership was lost. With R-TSO-SYNC-FIRST it does nothing. Without that rule, it sets the
+   * in-memory time that was just zeroed (pd#4885).
    */
   strayTick(wallMs: number): void {
     if (this.active || ruleOn(this.rules, 'R-TSO-SYNC-FIRST')) return;
     if (this.physical === 0) this.adopt(wallMs);
   }
 
-  /** The bound returned by `begin` or `tick` is durable. Only now may its physical value be used. */
+  /** Records that the bound returned by `begin` or `tick` is durable. Only now may its physical time be used. */
   onSaved(boundMs: number): void {
     const saving = this.saving;
     if (saving === null || saving.boundMs !== boundMs) return;
@@ -113,7 +113,7 @@ export class TsoAllocator {
     this.adopt(saving.physicalMs);
   }
 
-  /** Every `tsoUpdateUs`. Returns a bound to persist, or null when nothing must be saved. */
+  /** Advances the physical time; called every `tsoUpdateUs`. Returns a bound to persist, or null if no save is needed. */
   tick(wallMs: number): number | null {
     if (!this.active || this.saving !== null) return null;
     let next: number;
@@ -126,9 +126,8 @@ export class TsoAllocator {
   }
 
   /**
-   * The last of `count` consecutive timestamps of one physical value, or null when they do not fit: then
-   * try again after the next tick. On overflow the physical part is raised by 1 ms in memory, but only while
-   * that stays inside the durable window.
+   * Grants `count` consecutive timestamps with the same physical time, and returns the last. If the logical part overflows, the physical
+   * part is raised by 1 ms, but only within the durable window. Returns null if they do not fit; try again after the next tick.
    */
   grant(count: number): Ts | null {
     assert(
