@@ -76,7 +76,7 @@ class AgentBench {
     return this.agent.tick(this.context).messages;
   }
 
-  /** The epoch it answers with. */
+  /** Returns the processor epoch in the agent's response. */
   epoch(ownerRevision: number): number {
     return (this.say(heartbeat(ownerRevision))[0] as HeartbeatResponse).processorEpoch;
   }

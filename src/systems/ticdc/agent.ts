@@ -31,8 +31,8 @@ interface Task {
 }
 
 /**
- * The capture's end of the scheduler for one changefeed (tiflow: cdc/scheduler/internal/v3/agent/agent.go): it obeys the
- * newest owner, one task per span at a time, and reports its tables. The owner sends again what was lost.
+ * The capture's side of the scheduler for one changefeed (tiflow: cdc/scheduler/internal/v3/agent/agent.go). It runs the newest owner's
+ * tasks, one per span at a time, and reports the state of its tables. The owner resends lost messages.
  */
 export class Agent {
   private tablesBySpan = new Map<string, Table>();
@@ -41,14 +41,14 @@ export class Agent {
   private ownerRevision = 0;
   private ownerProcess: ProcessId = '';
   private processorEpoch: number;
-  /** Nothing later goes downstream. */
+  /** The syncpoint barrier: no row with a later commit ts goes downstream. */
   private barrier = TS_MAX;
-  /** Nor what the redo log does not have: nothing, until the owner says how far it reaches. */
+  /** The redo log's durable ts: no later row goes downstream. With a redo log, it is TS_ZERO until the owner sends a value. */
   private durable: Ts;
   private log: RedoWriter | null;
-  /** Null in a document without tables. */
+  /** The puller of DDL jobs, or null in a scenario without tables. */
   private puller: JobPuller | null = null;
-  /** Nothing, until the owner says what schema changes allow. */
+  /** The DDL barriers. They block all rows until the owner sends the first values. */
   private ddl: DdlBarriers = { global: TS_ZERO, tables: [] };
   /** Bytes of the largest transaction that the sinks were given. */
   private largest = 0;
@@ -72,7 +72,7 @@ export class Agent {
     return this.puller;
   }
 
-  /** `key`: as a `Table` has it. */
+  /** Returns the table pipeline whose `Table.key` is `key`, or null. */
   tableByKey(key: string): Table | null {
     const table = this.tablesBySpan.get(key.slice(this.changefeed.length + 1, key.lastIndexOf('#')));
     return table?.key === key ? table : null;
@@ -82,7 +82,7 @@ export class Agent {
     return this.tablesBySpan.values();
   }
 
-  /** What it adds to the redo log; null without one. */
+  /** This capture's writer of the redo log, or null if the changefeed has no redo log. */
   get redo(): RedoWriter | null {
     return this.log;
   }
@@ -91,7 +91,7 @@ export class Agent {
     this.inbox.push({ from, message });
   }
 
-  /** Handles the messages since the last tick, moves each task and table on. Returns the answers and whom they are for. */
+  /** Handles the messages received since the last tick, and advances each task and table. Returns the responses and the owner's process. */
   tick(context: CaptureContext): { readonly to: ProcessId; readonly messages: readonly AgentToOwner[] } {
     const out: AgentToOwner[] = [];
     const inbox = this.inbox;
@@ -120,7 +120,7 @@ export class Agent {
     return { to: this.ownerProcess, messages: out };
   }
 
-  /** Lets sorted rows through to the sinks, which together keep no more than the quota and one transaction. */
+  /** Passes sorted rows to the sinks. Together, the sinks hold at most the memory quota plus one transaction. */
   flushSorters(context: CaptureContext): void {
     const quota = context.env.config.ticdc.memoryQuotaBytes;
     if (this.log !== null) for (const table of this.tablesBySpan.values()) table.log(this.log, context);
@@ -138,12 +138,12 @@ export class Agent {
   }
 
   /**
-   * Whether more may be taken in. Only rows that could leave and are not let out by the sinks may hold others up: what waits for a resolved
-   * ts must never wait for room, or neither would come (tiflow#4055).
+   * True if more events may be accepted from the stores. Backpressure applies only while the sinks hold back rows that are ready. Rows that
+   * wait for a resolved ts must not block the stream, because the resolved ts arrives on it (tiflow#4055).
    */
   hasRoom(context: CaptureContext): boolean {
     const quota = context.env.config.ticdc.memoryQuotaBytes;
-    // These wait for the object store alone.
+    // Rows in the redo writer wait only for the object store, so backpressure on them cannot deadlock.
     if (this.log !== null && this.log.bytes >= quota) return false;
     if (this.sinkBytes < quota) return true;
     let sorted = 0;
@@ -161,7 +161,7 @@ export class Agent {
     return bytes;
   }
 
-  /** Ends everything at once. */
+  /** Drops all tables, tasks and subscriptions at once, without waiting for writes in flight. */
   abandon(context: CaptureContext): void {
     for (const table of this.tablesBySpan.values()) table.abandon(context);
     this.puller?.client.close(context);
@@ -187,7 +187,10 @@ export class Agent {
     return copy;
   }
 
-  /** R-EPOCH-FILTER: an older owner, another epoch or another incarnation is not obeyed; a newer owner is. */
+  /**
+   * True if the message may be handled (R-EPOCH-FILTER). Messages of an older owner, or for another epoch or incarnation, are ignored. A
+   * newer owner replaces the current one.
+   */
   private accepts(from: ProcessId, message: OwnerToAgent, context: CaptureContext): boolean {
     if (!ruleOn(context.env.rules, R_EPOCH_FILTER)) {
       this.ownerRevision = message.ownerRevision;
@@ -202,7 +205,7 @@ export class Agent {
       if (this.ownerRevision !== 0) this.processorEpoch = context.ids.next();
       this.ownerRevision = message.ownerRevision;
       this.ownerProcess = from;
-      // A task of the old owner would be unknown to the new one.
+      // Drop the old owner's tasks, because the new owner does not know them.
       this.tasks.clear();
     }
     return message.kind === 'ticdc.heartbeat' || message.processorEpoch === this.processorEpoch;
@@ -229,7 +232,7 @@ export class Agent {
     this.tasks.set(span.id, { span, action, secondary, checkpoint, token });
   }
 
-  /** One step of a task; true when it is done and its result can be reported. */
+  /** Advances a task by one step. Returns true if it is done, so that its result can be reported. */
   private moveOn(task: Task, context: CaptureContext): boolean {
     const { span } = task;
     const table = this.tablesBySpan.get(span.id);
@@ -259,7 +262,7 @@ export class Agent {
     return true;
   }
 
-  /** A stopped table stays for one report, then its resources are gone. */
+  /** Removes stopped tables. Each stays until its task has reported the stop. */
   private dropStopped(): void {
     for (const [span, table] of this.tablesBySpan) {
       if (table.state !== 'Stopped' || this.tasks.has(span)) continue;
@@ -278,7 +281,10 @@ export class Agent {
     return { span, state: 'Absent', checkpoint: 0 as Ts, resolved: 0 as Ts, heldBy: [] };
   }
 
-  /** With a redo log a span is resolved up to where its rows are in files (tiflow: cdc/redo/manager.go). */
+  /**
+   * Adjusts a table's status for the redo log: its resolved ts is the one up to which its rows are in log files (tiflow:
+   * cdc/redo/manager.go).
+   */
   private withLog({ key }: Table, status: TableStatus): TableStatus {
     if (this.log === null) return status;
     const resolved = maxTs(status.checkpoint, this.log.durable(key));

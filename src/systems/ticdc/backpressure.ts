@@ -10,15 +10,15 @@ interface Waiting {
 }
 
 /**
- * What came for changefeeds that have no room, by stream and in order. It is taken in when there is room again; until then the store
- * is told of nothing that was taken, so the stream's window closes, and what follows waits there.
+ * Queues incoming events, per stream and in order, for changefeeds that are over their memory quota. Queued events are not reported to the
+ * store as consumed, so the stream's flow-control window closes and later events wait at the store.
  *
  *     store ──window──▶ waiting ──room──▶ sorter ──quota──▶ sink ──▶ target
  */
 export class Backpressure {
   private streams = new Map<string, Waiting>();
 
-  /** True when the message has to wait. */
+  /** Queues the message if its changefeed has no room, or earlier messages of its stream still wait. Returns true if it was queued. */
   holds(from: ProcessId, message: EventFeedMessage, hasRoom: (changefeed: ChangefeedId) => boolean): boolean {
     const changefeed = message.stream;
     if (changefeed === undefined) return false;
@@ -29,7 +29,7 @@ export class Backpressure {
     return true;
   }
 
-  /** The next message for which there is room now, null without one. */
+  /** Removes and returns the next queued message whose changefeed has room, or returns null. */
   next(hasRoom: (changefeed: ChangefeedId) => boolean): {
     readonly from: ProcessId;
     readonly message: EventFeedMessage;
@@ -44,7 +44,7 @@ export class Backpressure {
     return null;
   }
 
-  /** The streams of the store broke: nothing of them counts any more. */
+  /** Drops the queued messages of a store whose streams broke. */
   reset(from: ProcessId): void {
     for (const [name, waiting] of this.streams) if (waiting.from === from) this.streams.delete(name);
   }

@@ -4,11 +4,11 @@ import type { CaptureId, ProcessId } from '../../model/ids.ts';
 import type { Table } from '../../model/table-row.ts';
 import type { ActorContext } from '../../sim/actor.ts';
 
-/** What does not change while a capture keeps its identity. Frozen. */
+/** The immutable environment of one incarnation of a capture. */
 export interface Env {
   readonly process: ProcessId;
   readonly capture: CaptureId;
-  /** Grows with every identity; timers of an older one are ignored. */
+  /** The number of the capture's current identity. Timers of an earlier incarnation are ignored. */
   readonly incarnation: number;
   readonly etcd: ProcessId;
   readonly upstreamPd: ProcessId;
@@ -18,31 +18,31 @@ export interface Env {
   readonly recoveryPdMembers?: readonly ProcessId[];
   readonly config: SystemConfig;
   readonly rules: RuleSet;
-  /** Absent: for all spans. */
+  /** The spans to which the safe interval applies. Absent means all. */
   readonly safeIntervalFor?: RawKvCdcDelaySources['safeIntervalFor'] | undefined;
   /** The tables that the run began with; absent where schemas never change. */
   readonly tables?: readonly Table[] | undefined;
 }
 
-/** Everything a part of a capture may use during one call. */
+/** The context that each component of a capture receives with each call. */
 export interface CaptureContext {
   readonly ctx: ActorContext;
   readonly env: Env;
   readonly ids: IdSource;
-  /** Which table a CDC request id belongs to. Events of unknown ids are dropped (R-REQID). */
+  /** Maps each CDC request id to the key of its table pipeline. Events with an unknown id are dropped (R-REQID). */
   readonly router: Map<number, string>;
-  /** The lease may have run out: it was not confirmed within its time, counted from when that was asked for. */
+  /** True if the lease may have expired: a full TTL has passed since the last confirmed keep-alive was sent. */
   readonly leaseDoubtful?: boolean;
   readonly drained?: boolean;
 }
 
-/** More numbers than an incarnation can use; a late answer to an older one matches nothing. */
+/** The size of each incarnation's id range. No incarnation uses it up, so a late response to an earlier one matches no request. */
 const IDS_PER_INCARNATION = 10_000_000;
 
-/** Room for many incarnations; request ids of two captures must differ in a trace that names only the id. */
+/** The size of each process's id range. Captures need distinct request ids, because some trace records name only the id. */
 const IDS_PER_PROCESS = 1_000_000_000_000;
 
-/** Request numbers that never repeat, neither across restarts of a process nor (but for a collision of names) elsewhere. */
+/** Generates request ids that are unique across restarts, and across processes unless their names' hashes collide. */
 export class IdSource {
   private constructor(private last: number) {}
 
@@ -60,17 +60,17 @@ export class IdSource {
   }
 }
 
-/** For calls of a TiKV client, which numbers their attempts behind it: must leave room in a safe integer. */
+/** Returns an id for a call of the TiKV client. The client appends an attempt number, so the id is kept small enough for a safe integer. */
 export function callId(context: CaptureContext): number {
   return context.ids.next() % IDS_PER_PROCESS;
 }
 
-/** Unique in the whole run, far from the numbers of clients and of other captures. */
+/** Returns a request id that is unique in the whole run, in a range apart from those of clients and other captures. */
 export function requestNumber(context: CaptureContext): number {
   return (1 + (hash32(context.env.process) % 4_000)) * IDS_PER_PROCESS + context.ids.next();
 }
 
-/** A timer of one identity; `table` and `id` say whose retry it is. */
+/** A timer of one incarnation of a capture. `table` and `id` identify the pipeline and the retry that it is for. */
 export interface CaptureTimer {
   readonly kind:
     | 'ticdc.reset'
@@ -84,7 +84,7 @@ export interface CaptureTimer {
     | 'ticdc.resolve-locks'
     | 'ticdc.kv-retry'
     | 'ticdc.lock-resolver'
-    /** Of the sink of `table`: `due` is the sink's own. */
+    /** A timer of the sink of `table`. `due` holds the sink's own timer data. */
     | 'ticdc.sink';
   readonly incarnation: number;
   readonly table: string;

@@ -6,26 +6,26 @@ import type { CaptureRecord } from './keys.ts';
 import type { CaptureContext } from './capture-context.ts';
 import type { HeartbeatResponse, TableStatus } from './msg.ts';
 
-/** A capture that has not answered for this long is said to be silent: several heartbeats. */
+/** A capture is reported as silent after this long without a response, which is several heartbeats. */
 const SILENT_US = 1_000_000;
 
-/** A capture as the coordinator knows it. `epoch` 0: it has not answered yet. */
+/** The coordinator's record of a capture. `epoch` is 0 until the capture first responds. */
 export interface Member {
   readonly process: ProcessId;
   readonly epoch: number;
   readonly tables: readonly TableStatus[];
-  /** When it last answered, or was first seen (monotonic µs of the owner). */
+  /** The time of the capture's last response, or of its discovery (µs on the owner's monotonic clock). */
   readonly heardAtUs: number;
 }
 
 /**
- * The captures as the coordinator of one changefeed knows them: which there are, what they last reported, and which may be given spans
- * (tiflow: cdc/scheduler/internal/v3/member).
+ * Tracks the captures for one changefeed's coordinator: which exist, what each last reported, and which may be assigned spans (tiflow:
+ * cdc/scheduler/internal/v3/member).
  */
 export class CaptureManager {
   private known = new Map<CaptureId, Member>();
   private drained = new Set<CaptureId>();
-  /** Captures whose lease is over and whose writes may still be on the way, and since when. */
+  /** The captures whose lease has ended but whose writes may still be in flight, with the time at which the owner noticed. */
   private lost = new Map<CaptureId, number>();
 
   get members(): ReadonlyMap<CaptureId, Member> {
@@ -36,12 +36,12 @@ export class CaptureManager {
     return this.drained;
   }
 
-  /** There are captures, and each has said what it runs. */
+  /** True if there is at least one capture, and every capture has reported its tables. */
   get haveReported(): boolean {
     return this.known.size > 0 && [...this.known.values()].every(({ epoch }) => epoch !== 0);
   }
 
-  /** Follows the captures that etcd lists, and returns the new ones. */
+  /** Updates the members from the captures that etcd lists, and returns the new ones. */
   follow(alive: readonly CaptureRecord[], nowUs: number, context: CaptureContext): readonly CaptureId[] {
     const newcomers: CaptureId[] = [];
     for (const { capture, process } of alive) {
@@ -66,24 +66,24 @@ export class CaptureManager {
     if (drained === true) this.drained.add(capture);
   }
 
-  /** The captures that may be given spans. */
+  /** Returns the captures that may be assigned spans. */
   ready(): readonly CaptureId[] {
     const able = [...this.known]
       .filter(([capture, member]) => member.epoch !== 0 && !this.lost.has(capture))
       .map(([capture]) => capture);
     const staying = able.filter((capture) => !this.drained.has(capture));
-    // Spans must be somewhere: an owner that a document has drained keeps them when nobody else is left.
+    // If a scenario drains every capture, the drained ones keep taking spans, because the spans must run somewhere.
     return staying.length === 0 ? able : staying;
   }
 
-  /** What each capture last said of a span. */
+  /** Returns each capture's last report of a span. */
   reportsOf(span: string): readonly { readonly capture: CaptureId; readonly report: TableStatus }[] {
     return [...this.known].flatMap(([capture, { tables }]) =>
       tables.filter((table) => table.span === span).map((report) => ({ capture, report })),
     );
   }
 
-  /** Why nobody knows what a capture does; null while it answers. */
+  /** Returns why a capture's state is unknown (it is gone or silent), or null while it responds. */
   whyUnheard(capture: CaptureId, nowUs: number): ResolvedTsHoldReason | null {
     if (this.lost.has(capture)) return ['held.capture-gone', capture];
     const silentUs = nowUs - (this.known.get(capture)?.heardAtUs ?? nowUs);
@@ -99,8 +99,8 @@ export class CaptureManager {
   }
 
   /**
-   * The spans of a capture whose lease has ended stay with it for `captureRemoveTtlUs`. With R-FENCE leaseWait for a whole lease time: a
-   * capture that stopped writing when its own clock said so has had all its writes answered or lost by then.
+   * True while a capture whose lease has ended must keep its spans, which is for `captureRemoveTtlUs`. With R-FENCE in `leaseWait` mode it
+   * is at least one lease TTL. The capture stops writing by its own clock, so by then all its writes are answered or lost.
    */
   private mustOutwait(capture: CaptureId, nowUs: number, context: CaptureContext): boolean {
     const { sessionTtlUs, captureRemoveTtlUs, fence } = context.env.config.ticdc;

@@ -28,14 +28,14 @@ import type { Table } from './table.ts';
 
 export const R_SUICIDE = 'R-SUICIDE';
 
-/** First wait before etcd is asked again (migration: cdc/pkg/etcd/client.go). */
+/** The delay before a failed request to etcd is retried (migration: cdc/pkg/etcd/client.go). */
 const ETCD_RETRY_US = 500_000;
-/** After a connection between captures broke it is not opened again for this long (TiCDC: one try per second). */
+/** The delay before a broken connection between captures is opened again (TiCDC: one try per second). */
 const PEER_RETRY_US = 1_000_000;
 
 /**
- * A capture: one process of the change-capture cluster. It holds a session in etcd, campaigns for ownership,
- * runs the tables that the owner gives it, and, when elected, is that owner too.
+ * A capture: one process of the change-capture cluster. It holds a session in etcd, campaigns for ownership, runs the tables that the owner
+ * assigns to it, and also runs the owner if it is elected.
  *
  *   session ──live──> processor ticks (agents, tables)            ┐ all of it ends when the session is lost
  *      │               campaign ──elected──> owner ticks          ┘ (R-SUICIDE), and begins again with a
@@ -45,24 +45,24 @@ export class CaptureActor implements Actor {
   private incarnation = 0;
   private ids = IdSource.forIncarnation(0);
   private env: Env;
-  /** Which member of the upstream PD this capture asks. */
+  /** Tracks the member of the upstream PD that this capture uses. */
   private pd: PdMembers;
-  /** Which member of etcd this capture has its session with. */
+  /** Tracks the etcd member that this capture uses for its session. */
   private etcdMembers: EtcdMembers;
   private session: Session;
   private etcd = new EtcdClient();
   private etcdRetrySet = false;
   private mirror = new Mirror();
   private owner: Owner | null = null;
-  /** Gave ownership up, and the owner key is not known to be gone yet. */
+  /** True if this capture has resigned as owner, and has not yet seen its owner key deleted. */
   private resigned = false;
-  /** It takes no spans and does not campaign, until its process restarts (tiflow: LivenessCaptureStopping). */
+  /** True if this capture takes no spans and does not campaign until its process restarts (tiflow: LivenessCaptureStopping). */
   private drained = false;
   private processor = new Processor();
   private creation = new Creation([]);
   private intake = new Intake();
   private backpressure = new Backpressure();
-  /** Until when nothing is sent to a capture whose connection broke. Owner and agents repeat what was lost. */
+  /** By process, the time until which nothing is sent to a capture whose connection broke. The owner and agents resend lost messages. */
   private peerRetryAtUs = new Map<ProcessId, number>();
 
   constructor(readonly options: CaptureOptions) {
@@ -190,7 +190,7 @@ export class CaptureActor implements Actor {
     this.processor.onDisconnected(peer, context);
   }
 
-  /** Nothing that was asked of etcd will be answered: the next member is asked soon. */
+  /** Drops all pending etcd requests, and schedules a retry with the next member. */
   private onEtcdLost(context: CaptureContext): void {
     this.etcd.forgetAll();
     this.owner?.onEtcdDisconnected();
@@ -200,7 +200,7 @@ export class CaptureActor implements Actor {
     this.etcdRetrySet = true;
   }
 
-  /** The member of PD that this capture asks is of no use; `leader` is who leads, if known. */
+  /** Switches away from the current PD member: to `leader` if it is known, or else to the next member. */
   private onPdLost(leader: ProcessId, context: CaptureContext): void {
     this.owner?.onPdDisconnected();
     this.pd.follow(leader);
@@ -233,7 +233,7 @@ export class CaptureActor implements Actor {
     return copy;
   }
 
-  /** Nothing is on disk. The count of identities goes on: it stands for the randomness of a fresh UUID. */
+  /** Returns the capture after a crash. It keeps no data, but the incarnation count continues, which models a fresh random UUID. */
   afterCrash(): CaptureActor {
     const copy = new CaptureActor(this.options);
     copy.incarnation = this.incarnation;
@@ -241,7 +241,7 @@ export class CaptureActor implements Actor {
     return copy;
   }
 
-  /** As this capture knows it from etcd. */
+  /** Returns a changefeed's configuration as this capture last saw it in etcd, or null. */
   changefeed(id: ChangefeedId): ChangefeedSpec | null {
     return this.mirror.changefeeds().find((spec) => spec.id === id) ?? null;
   }
@@ -250,22 +250,22 @@ export class CaptureActor implements Actor {
     return this.mirror.status(id)?.status ?? null;
   }
 
-  /** Up to here it has seen what etcd holds. */
+  /** The etcd revision up to which this capture has seen all changes. */
   get seenRevision(): number {
     return this.mirror.revision;
   }
 
-  /** It is about to put the changefeed into etcd. */
+  /** True if this capture is about to create the changefeed in etcd. */
   creates(id: ChangefeedId): boolean {
     return this.creation.wants(id);
   }
 
-  /** It sees the changefeed in etcd, is about to put it there, or still runs a span of it. */
+  /** True if this capture sees the changefeed in etcd, is about to create it, or still runs it. */
   knows(id: ChangefeedId): boolean {
     return this.mirror.has(infoKey(id)) || this.creation.wants(id) || this.processor.runs(id);
   }
 
-  /** It has a span, or writes syncpoints as the owner. */
+  /** True if this capture may write downstream: it has a span, or it is the owner, which writes syncpoints. */
   get mayWrite(): boolean {
     return this.isOwner || [...this.processor.tables()].length > 0;
   }
@@ -274,7 +274,7 @@ export class CaptureActor implements Actor {
     return this.owner !== null;
   }
 
-  /** 0 unless it is the owner. A newer owner has a larger one. */
+  /** This capture's owner revision, or 0 if it is not the owner. A newer owner has a higher revision. */
   get ownerRevision(): number {
     return this.owner?.revision ?? 0;
   }
@@ -283,7 +283,7 @@ export class CaptureActor implements Actor {
     return this.drained;
   }
 
-  /** Its pipeline for a user key, if it has one. */
+  /** Returns this capture's pipeline for the changefeed's span that contains a user key, if it has one. */
   tableAt(changefeed: ChangefeedId, key: string): Table | undefined {
     return [...this.processor.tables()].find(
       (table) => table.changefeed === changefeed && rangeContains(table.span, key),
@@ -338,7 +338,7 @@ export class CaptureActor implements Actor {
     this.session.begin(this.etcd, this.context(ctx));
   }
 
-  /** The session is lost: end everything and come back with a fresh id. */
+  /** Checks whether the session is lost. If so, the capture ends all its work and restarts with a new id. */
   private maybeLost(context: CaptureContext): void {
     const gone = this.session.live && this.mirror.revision > 0 && !this.mirror.hasCapture(this.env.capture);
     if (gone || this.session.expired(context.ctx.monotonicUs())) this.becomeLost(context);
@@ -355,7 +355,7 @@ export class CaptureActor implements Actor {
     context.ctx.sometimes('ticdc.owner-lost-lease', this.owner !== null);
     this.processor.abandon(context);
     if (this.etcd.watch !== 0) this.etcd.cancelWatch(context);
-    // Perhaps only the answers were lost: then the keys vanish now and not after another TTL.
+    // The lease may still exist if only the responses were lost. Revoking it deletes its keys now, instead of after another TTL.
     if (this.session.lease !== 0) this.etcd.revoke(this.session.lease, context);
     this.etcdMembers.tryNext();
     this.becomeFresh(context.ctx);
@@ -430,7 +430,7 @@ export class CaptureActor implements Actor {
     if (this.owner !== null && this.owner.revision !== revision) this.owner = null;
     this.owner?.onMirrorChanged(this.mirror, context);
     if (this.owner !== null || revision === 0) return;
-    // It had campaigned before it was drained.
+    // This capture won with a campaign from before it was drained, so it resigns at once.
     if (this.drained) {
       this.resign(context);
       return;
@@ -510,7 +510,7 @@ export class CaptureActor implements Actor {
     }
   }
 
-  /** Messages to this process itself take the short way. */
+  /** Sends messages between owner and agents. Those for this process are delivered directly, without the network. */
   private deliver(
     outgoing: readonly (Outgoing | { readonly to: ProcessId; readonly message: AgentToOwner })[],
     context: CaptureContext,
@@ -541,7 +541,7 @@ export class CaptureActor implements Actor {
       this.takeIn(next.from, next.message, context);
   }
 
-  /* ---- small ------------------------------------------------------------------------------------------------- */
+  /* ---- helpers ----------------------------------------------------------------------------------------------- */
 
   private context(ctx: ActorContext): CaptureContext {
     const leaseDoubtful = this.session.doubtful(ctx.monotonicUs());

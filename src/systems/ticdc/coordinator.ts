@@ -44,7 +44,7 @@ export class Coordinator {
   private syncpoints: Syncpoints | null = null;
   private log: MetaLog | null;
   private tickedAtUs = 0;
-  /** The request of the newest watermark, and the error that the target has last answered one with. */
+  /** The request id of the newest watermark, and the target's error for the last answered watermark, if any. */
   private watermark: { readonly request: number; readonly error: SinkError | null } = {
     request: 0,
     error: null,
@@ -56,7 +56,7 @@ export class Coordinator {
     private readonly ownerRevision: number,
     startedAtUs: number,
     private readonly balanceIntervalUs: number,
-    /** Null in a scenario without tables. */
+    /** The manager of schema changes, or null in a scenario without tables. */
     readonly ddl: DdlManager | null = null,
   ) {
     this.epoch = epoch;
@@ -77,12 +77,12 @@ export class Coordinator {
     return { checkpoint: this.checkpoint, resolved: this.resolved, barrier: this.ddl?.barrier };
   }
 
-  /** Why the changefeed must start over; null while it need not. */
+  /** The error that forces the changefeed to restart or fail, or null. */
   get failure(): ChangefeedStateReason | null {
     return this.ddl?.refusal ?? this.failureNow;
   }
 
-  /** Why a sink is being rebuilt; null while none is. */
+  /** The error for which a sink is being rebuilt, or null. */
   get warning(): ChangefeedStateReason | null {
     const { error } = this.watermark;
     return this.ddl?.sink?.reason ?? this.replication.warning ?? (error && ['feed.watermark-failed', error]);
@@ -92,7 +92,10 @@ export class Coordinator {
     this.watermark = { ...this.watermark, request };
   }
 
-  /** A refused watermark is a warning until one gets through (tiflow: cdc/owner/ddl_sink.go, retrySinkAction). */
+  /**
+   * Handles the target's response to the newest watermark, and returns false for any other message. An error is a warning until a later
+   * watermark succeeds (tiflow: cdc/owner/ddl_sink.go, retrySinkAction).
+   */
   takesWatermarkAnswer({
     kind,
     id,
@@ -119,14 +122,14 @@ export class Coordinator {
     this.moves.push({ span, to });
   }
 
-  /** Keeps the points of its changefeed, by what etcd holds of it. */
+  /** Advances the changefeed's syncpoints, if it has any, based on its status in etcd. */
   keepPoints(stored: ChangefeedStatus, context: CaptureContext): void {
     if (this.spec.syncpointIntervalUs === undefined) return;
     this.syncpoints ??= Syncpoints.from(this.spec, stored.checkpoint, context);
     this.syncpoints.tick(stored, context);
   }
 
-  /** `revision`: of etcd, as far as this owner has seen it. */
+  /** Runs one scheduling round, and returns the messages to send. `revision` is the newest etcd revision that this owner has seen. */
   tick(alive: readonly CaptureRecord[], revision: number, context: CaptureContext): readonly Outgoing[] {
     const nowUs = context.ctx.monotonicUs();
     this.tickedAtUs = nowUs;
@@ -147,7 +150,7 @@ export class Coordinator {
     return out;
   }
 
-  /** What holds the checkpoint, outermost first. */
+  /** Returns the chain of reasons that hold back the checkpoint, outermost first. */
   blame(): readonly ResolvedTsHoldReason[] {
     if (this.ddl?.tables === null) return this.ddl.blame(this.tickedAtUs);
     if (!this.initialized) return [['held.captures-have-not-reported']];
@@ -159,7 +162,7 @@ export class Coordinator {
     const holder = slowest.primary ?? slowest.secondary;
     if (holder === null) return [span, ['held.on-no-capture']];
     const unheard = this.captures.whyUnheard(holder, this.tickedAtUs);
-    // What it last said is then no reason any more: nobody knows what it does.
+    // The capture is gone or silent, so the reasons that it last reported are out of date.
     if (unheard !== null) return [span, unheard];
     return [span, ['held.capture', holder], ...this.replication.blame(slowest.span.id)];
   }
@@ -206,7 +209,7 @@ export class Coordinator {
     return copy;
   }
 
-  /** Answers of known captures, addressed to this owner and epoch (R-EPOCH-FILTER). */
+  /** Empties the inbox, and returns the responses that are from known captures and for this owner and epoch (R-EPOCH-FILTER). */
   private takeAnswers(context: CaptureContext): readonly AgentToOwner[] {
     const inbox = this.inbox;
     this.inbox = [];
@@ -231,7 +234,7 @@ export class Coordinator {
     this.replication.addSets(this.captures, context);
   }
 
-  /** Brings the replication sets up to date, schedules, and moves the checkpoint. */
+  /** Updates the replication sets from the captures' responses, schedules spans, and advances the checkpoint. */
   private replicate(answers: readonly AgentToOwner[], context: CaptureContext): void {
     const { replication, captures, ddl } = this;
     const tables = ddl?.tables ?? null;
@@ -264,7 +267,7 @@ export class Coordinator {
     replication.move(limited('ticdc.span-moves', balance([...replication.all()], ready), context), context);
   }
 
-  /** Up to where all rows are in the redo log. With schema changes, the spans are unknown before initialization. */
+  /** Returns the ts up to which all rows are in the redo log. With schema changes, the spans are unknown until initialization. */
   private logged(context: CaptureContext): Ts {
     return this.ddl !== null && !this.initialized
       ? this.resolved
@@ -308,7 +311,7 @@ export class Coordinator {
   }
 }
 
-/** The others are left to a later tick. */
+/** Returns as many placements as the limit `id` allows. The rest are left for a later tick. */
 function limited(
   id: LimitId,
   placements: readonly Placement[],

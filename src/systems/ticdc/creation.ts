@@ -8,16 +8,16 @@ import type { Mirror } from './mirror.ts';
 import type { ChangefeedSpec } from './msg.ts';
 import type { ConfiguredChangefeed } from './options.ts';
 
-/** How long etcd may take to show a changefeed before it is asked again. */
+/** The time to wait for a new changefeed to appear in etcd before writing it again. */
 const CREATE_AGAIN_US = 1_000_000;
 
-/** Changefeeds that somebody asked this capture to create, until they are in etcd. Creating twice does nothing. */
+/** Tracks the changefeeds that this capture was asked to create, until they appear in etcd. Creation is idempotent. */
 export class Creation {
   private createAtUs = 0;
 
   constructor(private wanted: readonly ChangefeedSpec[]) {}
 
-  /** Those that exist from the start of the run. */
+  /** Returns a tracker for the configured changefeeds that exist from the start of the run. */
   static fromConfigured(changefeeds: readonly ConfiguredChangefeed[]): Creation {
     return new Creation(
       changefeeds
@@ -36,7 +36,7 @@ export class Creation {
     this.createAtUs = 0;
   }
 
-  /** Writes the info key of each wanted changefeed that is not there. */
+  /** Writes the info key of each requested changefeed that is not in etcd yet. */
   tick(mirror: Mirror, etcd: EtcdClient, context: CaptureContext): void {
     const nowUs = context.ctx.monotonicUs();
     this.wanted = this.wanted.filter((spec) => !mirror.has(infoKey(spec.id)));
@@ -54,7 +54,7 @@ export class Creation {
     }
   }
 
-  /** What was never seen in etcd of `configured`: a changefeed that somebody has removed does not come back with a restart. */
+  /** Keeps only the `configured` changefeeds that were never seen in etcd, so that a restart does not recreate a removed one. */
   afterCrash(configured: readonly ConfiguredChangefeed[]): Creation {
     return Creation.fromConfigured(configured.filter(({ id }) => this.wanted.some((spec) => spec.id === id)));
   }
@@ -66,7 +66,7 @@ export class Creation {
   }
 }
 
-/** A changefeed of a document or an action, as captures take it. */
+/** Converts a changefeed of a scenario or an action to the form that captures use. */
 export function specOfChangefeed(
   { targetTs, ...changefeed }: Omit<ConfiguredChangefeed, 'atUs'>,
   startTs: ChangefeedSpec['startTs'],
@@ -74,7 +74,7 @@ export function specOfChangefeed(
   return { ...changefeed, startTs, ...(targetTs === undefined ? {} : { targetTs: tsOfTarget(targetTs) }) };
 }
 
-/** The first timestamp of a moment of PD's clock, µs. */
+/** Returns the first timestamp of the millisecond that contains `us` on PD's clock. */
 export function tsOfTarget(us: number): Ts {
   return composeTs(Math.floor(us / US_PER_MS), 0);
 }

@@ -7,8 +7,8 @@ import type { Mirror } from './mirror.ts';
 export const CAMPAIGN_EVERY_US = 1_000_000;
 
 /**
- * The campaign for ownership: a key under the session's lease; the candidate whose key has the smallest create revision
- * owns, the others wait until it is gone. The create revision is the owner's revision.
+ * Campaigns for ownership by creating a key under the session's lease. The candidate whose key has the lowest create revision is the owner,
+ * and the others wait until that key is deleted. The create revision is the owner's revision.
  */
 export function campaign(lease: number, etcd: EtcdClient, context: CaptureContext): void {
   const key = ownerKey(lease);
@@ -20,7 +20,7 @@ export function resign(lease: number, etcd: EtcdClient, context: CaptureContext)
   etcd.txn({ for: 'resign' }, [], [{ type: 'delete', key: ownerKey(lease), prefix: false }], context);
 }
 
-/** The revision with which this session owns, 0 when it does not. */
+/** Returns the owner revision if the session with `lease` is the owner, or else 0. */
 export function ownedRevision(lease: number, mirror: Mirror): number {
   const { winner } = mirror;
   return lease !== 0 && winner !== null && winner.key === ownerKey(lease) ? winner.createRevision : 0;

@@ -4,7 +4,7 @@ import type { EtcdCompare, EtcdOp, EtcdRequest } from '../etcd/msg.ts';
 import { CDC_PREFIX, type ChangefeedStatus } from './keys.ts';
 import type { CaptureContext } from './capture-context.ts';
 
-/** Why something was asked of etcd: what to do with the answer. */
+/** The purpose of a pending etcd request, which determines how its response is handled. */
 export type Purpose =
   | {
       readonly for:
@@ -21,11 +21,11 @@ export type Purpose =
       readonly for: 'status';
       readonly changefeed: ChangefeedId;
       readonly status: ChangefeedStatus;
-      /** '' when only the progress moved. */
+      /** The reason for the state change, or null if only the progress changed. */
       readonly reason: ChangefeedStateReason | null;
     };
 
-/** Remembers what was asked. Answers that come after the connection broke belong to nothing and are dropped. */
+/** A capture's etcd client, which tracks its pending requests. Responses to requests from before a disconnect are dropped. */
 export class EtcdClient {
   private pending = new Map<number, Purpose>();
   private watchNow = 0;
@@ -40,7 +40,7 @@ export class EtcdClient {
     return purpose;
   }
 
-  /** The connection broke: nothing asked so far will be answered. */
+  /** Drops all pending requests and the watch after the connection broke. */
   forgetAll(): void {
     this.pending.clear();
     this.watchNow = 0;

@@ -2,7 +2,7 @@ import { must } from '../../base/assert.ts';
 import type { KeyRange } from '../../model/region.ts';
 import { TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
 
-/** From `start` up to the next node's start. `heapAt` is its place in the heap. */
+/** A piece of the key range, from `start` to the next node's start. `heapAt` is its index in the heap. */
 interface Node {
   readonly start: string;
   ts: Ts;
@@ -10,9 +10,8 @@ interface Node {
 }
 
 /**
- * The span frontier: a timestamp for every key of a range, kept as sorted pieces, with the smallest at hand. `forward`
- * may lower a piece: a Region's resolved ts may fall back when its range is subscribed again
- * (docs/protocols/change-data-capture.md#repeated-changes).
+ * The span frontier: a timestamp for every key of a range, kept as sorted pieces, with fast access to the minimum. `forward` may lower a
+ * piece: a Region's resolved ts may fall back when its range is subscribed again (docs/protocols/change-data-capture.md#repeated-changes).
  *
  *   nodes  │a: 5│d: 9        │m: 7   │     sorted by start; each reaches to the next
  *   heap    a:5 → m:7, d:9                min-heap by (ts, start)
@@ -22,7 +21,7 @@ interface Node {
 export class SpanFrontier {
   private nodes: Node[] = [];
   private heap: Node[] = [];
-  /** Pieces that never heard anything; the frontier means something only when there is none (R-FRONTIER-INIT). */
+  /** The number of pieces that have no timestamp yet. The frontier is valid only when it is 0 (R-FRONTIER-INIT). */
   private silent: number;
 
   constructor(
@@ -35,7 +34,7 @@ export class SpanFrontier {
     this.silent = initial === TS_ZERO ? 1 : 0;
   }
 
-  /** False while a piece is still at {@link TS_ZERO}. */
+  /** True if no piece is still at {@link TS_ZERO}. */
   get initialized(): boolean {
     return this.silent === 0;
   }
@@ -55,7 +54,7 @@ export class SpanFrontier {
     return this.nodes.length;
   }
 
-  /** Sets the part of `range` inside the frontier to `ts`. */
+  /** Sets the timestamp of `range`, clipped to the frontier's range, to `ts`. */
   forward(range: KeyRange, ts: Ts): void {
     const startKey = range.startKey > this.range.startKey ? range.startKey : this.range.startKey;
     const endKey = smallerEnd(range.endKey, this.range.endKey);
@@ -74,7 +73,7 @@ export class SpanFrontier {
     this.setTs(head, ts);
   }
 
-  /** The smallest timestamp of any key of `range` inside the frontier; {@link TS_MAX} when there is none. */
+  /** Returns the lowest timestamp in `range`, or {@link TS_MAX} if it does not overlap the frontier's range. */
   minIn(range: KeyRange): Ts {
     const startKey = range.startKey > this.range.startKey ? range.startKey : this.range.startKey;
     const endKey = smallerEnd(range.endKey, this.range.endKey);
@@ -101,7 +100,7 @@ export class SpanFrontier {
     return this.nodes[index + 1]?.start ?? this.range.endKey;
   }
 
-  /** The piece that holds `key`. */
+  /** Returns the index of the piece that contains `key`. */
   private indexAtOrBefore(key: string): number {
     let low = 0;
     let high = this.nodes.length - 1;
@@ -113,7 +112,7 @@ export class SpanFrontier {
     return low;
   }
 
-  /** The last piece that starts before `endKey`, looking from `first` on. */
+  /** Returns the index of the last piece that starts before `endKey`, but at least `first`. */
   private lastBefore(endKey: string, first: number): number {
     if (endKey === '') return this.nodes.length - 1;
     const at = this.indexAtOrBefore(endKey);
@@ -185,7 +184,7 @@ function before(a: Node, b: Node): boolean {
   return a.ts < b.ts || (a.ts === b.ts && a.start < b.start);
 }
 
-/** The smaller of two exclusive ends, where '' is +infinity. */
+/** Returns the smaller of two exclusive end keys, where '' is +infinity. */
 export function smallerEnd(a: string, b: string): string {
   if (a === '') return b;
   return b === '' || a < b ? a : b;

@@ -4,9 +4,9 @@ import { rangesOverlap, type KeyRange } from '../../model/region.ts';
 import { smallerEnd } from './frontier.ts';
 import type { Subscription } from './subscription.ts';
 
-/** The keys of a span that have lost their subscription, and why. Only the frame reads them. */
+/** Tracks the key ranges of a span that have lost their subscription, with the reason. They are used only for display. */
 export class Gaps {
-  /** In key order, without overlaps. */
+  /** The gaps, in key order and without overlaps. */
   private list: SubscriptionGap[] = [];
 
   open({ startKey, endKey }: KeyRange, error: string | null): void {

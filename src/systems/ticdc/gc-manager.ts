@@ -11,18 +11,18 @@ import type { CaptureContext } from './capture-context.ts';
 export const R_GC_SAFEPOINT = 'R-GC-SAFEPOINT';
 
 const SERVICE = 'tikvcdc';
-/** How long PD keeps what a changefeed needs that is being created or resumed (TiCDC, ensureTTL). */
+/** The TTL of the service safe point for a changefeed that is being created or resumed (TiCDC, ensureTTL). */
 const ENSURE_TTL_US = 3_600 * US_PER_S;
 
-/** Why PD is asked to keep what one changefeed needs from `start` on, before it runs. */
+/** The occasion on which a changefeed sets its own service safe point before it runs. */
 export type EnsureReason = 'creating' | 'resuming';
 
-/** Whether the changefeed can begin there. */
+/** The result of checking whether GC still allows a changefeed to start at `start`. */
 export interface Ensured {
   readonly start: Ts;
-  /** PD has said whether it keeps what the changefeed needs. */
+  /** True once PD has responded. */
   readonly answered: boolean;
-  /** Why it does not; null when it does. */
+  /** The reason that the data may already be collected, or null if PD keeps it. */
   readonly lost: ChangefeedStateReason | null;
 }
 
@@ -33,15 +33,15 @@ interface Ensure extends Ensured {
 }
 
 /**
- * Keeps PD from collecting what the changefeeds still need, and notices where that was collected all the same
- * (tiflow: pkg/txnutil/gc):
+ * Sets service safe points so that GC keeps the data that changefeeds still need, and detects when it was collected anyway (tiflow:
+ * pkg/txnutil/gc):
  *
- *     created, resumed ──▶ an entry of its own, start − 1 ──refused──▶ ErrStartTsBeforeGC
- *     now and then     ──▶ entry "tikvcdc", smallest checkpoint − 1 ──▶ the smallest entry of all:
+ *     create, resume ──▶ the changefeed's own safe point, start − 1 ──refused──▶ ErrStartTsBeforeGC
+ *     periodically   ──▶ the safe point "tikvcdc", lowest checkpoint − 1 ──▶ PD returns the lowest safe point of all:
  *         this one ──▶ nothing is lost, unless a checkpoint is older than the TTL (ErrGCTTLExceeded)
- *         another  ──▶ what is not above it may be lost (ErrSnapshotLostByGC)
+ *         another  ──▶ a checkpoint at or below it may have lost its data (ErrSnapshotLostByGC)
  *
- * Without R-GC-SAFEPOINT nothing is asked, and so nothing is noticed.
+ * Without R-GC-SAFEPOINT, no safe point is set, so no loss is detected.
  */
 export class GcManager {
   private updateAtUs = 0;
@@ -49,10 +49,12 @@ export class GcManager {
   private blocksGc = false;
   private safePoint = TS_ZERO;
   private ensures = new Map<ChangefeedId, Ensure>();
-  /** Entries of changefeeds that the common one covers from the next update on. */
+  /** The changefeeds' own safe points that are to be released after the next update of the shared one. */
   private covered: readonly string[] = [];
 
-  /** Asks until PD has answered. The start that was asked for first counts. */
+  /**
+   * Sets the changefeed's own safe point, and returns the result so far. Repeated calls retry until PD responds, with the first `start`.
+   */
   ensure(changefeed: ChangefeedId, reason: EnsureReason, start: Ts, context: CaptureContext): Ensured {
     if (!ruleOn(context.env.rules, R_GC_SAFEPOINT)) return { start, answered: true, lost: null };
     const known = this.ensures.get(changefeed);
@@ -72,7 +74,7 @@ export class GcManager {
     return ensure;
   }
 
-  /** The changefeed runs, or failed: its own entry goes once the common one has been brought up to date. */
+  /** Schedules the release of a changefeed's own safe point once it runs or has failed. The shared safe point is updated first. */
   settle(changefeed: ChangefeedId): void {
     const known = this.ensures.get(changefeed);
     if (known === undefined) return;
@@ -81,7 +83,7 @@ export class GcManager {
     this.updateAtUs = 0;
   }
 
-  /** `checkpoints`: of all changefeeds that may go on. */
+  /** Updates the shared safe point when that is due. `checkpoints` are those of all changefeeds that run or can be resumed. */
   tick(checkpoints: readonly Ts[], context: CaptureContext): void {
     const nowUs = context.ctx.monotonicUs();
     if (!ruleOn(context.env.rules, R_GC_SAFEPOINT) || nowUs < this.updateAtUs) return;
@@ -89,14 +91,14 @@ export class GcManager {
     for (const checkpoint of checkpoints) if (checkpoint < oldest) oldest = checkpoint;
     const { gcTtlUs, gcUpdateUs } = context.env.config.ticdc;
     this.updateAtUs = nowUs + gcUpdateUs;
-    // Without a changefeed this is above every timestamp, and holds nothing back.
+    // Without any changefeed, the safe point is TS_MAX, which holds nothing back.
     this.asked = { id: context.ids.next(), ts: before(oldest) };
     this.ask(SERVICE, oldest, gcTtlUs, this.asked.id, context);
     for (const service of this.covered) this.ask(service, TS_ZERO, 0, context.ids.next(), context);
     this.covered = [];
   }
 
-  /** The changefeed of whom PD has answered whether it may begin; null when the answer was about all of them. */
+  /** Handles PD's response. Returns the changefeed whose own safe point it is about, or null for any other response. */
   onAnswer({ id, min, refused }: UpdateSafePointResponse): ChangefeedId | null {
     if (id === this.asked.id) {
       this.safePoint = min;
@@ -112,7 +114,7 @@ export class GcManager {
     return null;
   }
 
-  /** Why a changefeed cannot go on from its checkpoint, null when it can. */
+  /** Returns why GC prevents a changefeed from continuing at its checkpoint, or null if it does not. */
   lost(checkpoint: Ts, pdNow: Ts, context: CaptureContext): ChangefeedStateReason | null {
     if (!ruleOn(context.env.rules, R_GC_SAFEPOINT)) return null;
     if (!this.blocksGc)
@@ -122,7 +124,7 @@ export class GcManager {
     return ageUs <= gcTtlUs ? null : ['feed.checkpoint-too-old', gcTtlUs];
   }
 
-  /** Nothing asked so far will be answered. */
+  /** Marks unanswered requests for resending after the connection to PD broke. */
   onPdDisconnected(): void {
     for (const [changefeed, ensure] of this.ensures) {
       if (!ensure.answered) this.ensures.set(changefeed, { ...ensure, id: 0 });
@@ -140,7 +142,7 @@ export class GcManager {
     return copy;
   }
 
-  /** Everything above `start − 1`, or nothing any more where `ttlUs` is 0. */
+  /** Asks PD to set a service safe point at `start − 1`, or to release it if `ttlUs` is 0. */
   private ask(service: string, start: Ts, ttlUs: number, id: number, context: CaptureContext): void {
     const message: UpdateSafePoint = {
       kind: 'pd.update-safe-point',
@@ -154,7 +156,7 @@ export class GcManager {
   }
 }
 
-/** The name under which PD keeps what one changefeed needs. */
+/** Returns the service name of a changefeed's own safe point. */
 export function serviceOf(reason: EnsureReason, changefeed: ChangefeedId): string {
   return `${SERVICE}-${reason}-${changefeed}`;
 }

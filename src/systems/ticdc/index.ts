@@ -1,6 +1,6 @@
 export { CaptureActor } from './capture.ts';
 export type { CaptureOptions, CaptureStatus, ConfiguredChangefeed } from './options.ts';
-/** Where `EtcdActor.view` finds the election of the capture cluster. */
+/** The prefix under which `EtcdActor.status` finds the owner election of the capture cluster. */
 export { OWNER_PREFIX } from './keys.ts';
 export { R_GC_SAFEPOINT, serviceOf } from './gc-manager.ts';
 export { divideRange } from './span.ts';

@@ -8,13 +8,13 @@ interface Taken {
 }
 
 /**
- * What this capture took in of each stream of events and has not said yet. It says so when half a window has come
- * together, as HTTP/2 streams do; a capture that stands still says nothing, and the store stops sending.
+ * Flow control for event streams. It counts the bytes consumed on each stream, and sends a window update once they reach half a window, as
+ * HTTP/2 does. A stalled capture sends no updates, so the store stops sending.
  */
 export class Intake {
   private taken = new Map<string, Taken>();
 
-  /** `stream`: the changefeed that has this one for itself. */
+  /** Counts consumed bytes. `stream` is the changefeed if it has a dedicated stream, or undefined for the shared stream. */
   take(from: ProcessId, bytes: number, stream: ChangefeedId | undefined, context: CaptureContext): void {
     const name = stream === undefined ? from : `${from}/${stream}`;
     const taken = (this.taken.get(name)?.bytes ?? 0) + bytes;
@@ -30,7 +30,7 @@ export class Intake {
     context.ctx.send(from, update);
   }
 
-  /** The streams broke: the next ones begin with a whole window. */
+  /** Clears the counts of a store whose streams broke. New streams start with a full window. */
   reset(from: ProcessId): void {
     for (const [name, taken] of this.taken) if (taken.from === from) this.taken.delete(name);
   }

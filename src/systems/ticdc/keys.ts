@@ -5,7 +5,10 @@ import type { ChangefeedSpec } from './msg.ts';
 /** The layout of the capture cluster's keys in etcd (migration: cdc/pkg/etcd) and the records they hold, as JSON. */
 
 export const CDC_PREFIX = '/tikv/cdc/';
-/** Election: one key per candidate, named by its lease; the smallest create revision owns. Value: capture id. */
+/**
+ * The prefix of the owner election. Each candidate has one key, named by its lease, with its capture id as the value. The key with the
+ * lowest create revision wins.
+ */
 export const OWNER_PREFIX = '/tikv/cdc/owner/';
 export const CAPTURE_PREFIX = '/tikv/cdc/capture/';
 const INFO_PREFIX = '/tikv/cdc/changefeed/info/';
@@ -16,7 +19,7 @@ export interface CaptureRecord {
   readonly process: ProcessId;
 }
 
-/** `removed` is never stored: the keys are gone then. */
+/** The state of a changefeed. `removed` is never stored, because removal deletes the changefeed's keys. */
 export type ChangefeedState =
   | 'normal'
   | 'warning'
@@ -26,12 +29,12 @@ export type ChangefeedState =
   | 'finished'
   | 'removed';
 
-/** In the other states it has no processors. */
+/** True if a changefeed in this state has processors. */
 export function isRunning(state: string): boolean {
   return state === 'normal' || state === 'warning';
 }
 
-/** What the owner persists. `epoch` grows with every restart of the changefeed, so stale processors are known. */
+/** The changefeed status that the owner persists. `epoch` grows with every restart of the changefeed, to identify stale processors. */
 export interface ChangefeedStatus {
   readonly checkpoint: Ts;
   readonly resolved: Ts;
@@ -39,13 +42,13 @@ export interface ChangefeedStatus {
   readonly barrier?: Ts | undefined;
   readonly state: ChangefeedState;
   readonly epoch: number;
-  /** In the one write with which an operator sets the checkpoint. */
+  /** True only in the write with which an administrator overwrites the checkpoint. */
   readonly overwritten?: true;
-  /** It has failed, but not from GC: its history is kept, so that an operator can resume it. */
+  /** True if the changefeed has failed for a reason other than GC. Its history is kept, so that an administrator can resume it. */
   readonly resumable?: true | undefined;
 }
 
-/** How far a changefeed is. The three are saved together. */
+/** A changefeed's progress. The three timestamps are saved together. */
 export type Position = Pick<ChangefeedStatus, 'checkpoint' | 'resolved' | 'barrier'>;
 
 export function ownerKey(lease: number): string {
@@ -64,12 +67,12 @@ export function statusKey(changefeed: ChangefeedId): string {
   return STATUS_PREFIX + changefeed;
 }
 
-/** Which changefeed's info a key is, null for other keys. */
+/** Returns the changefeed of an info key, or null for any other key. */
 export function changefeedOfInfo(key: string): ChangefeedId | null {
   return key.startsWith(INFO_PREFIX) ? key.slice(INFO_PREFIX.length) : null;
 }
 
-/** Which changefeed's status a key is, null for other keys. */
+/** Returns the changefeed of a status key, or null for any other key. */
 export function changefeedOfStatus(key: string): ChangefeedId | null {
   return key.startsWith(STATUS_PREFIX) ? key.slice(STATUS_PREFIX.length) : null;
 }
@@ -84,7 +87,7 @@ export function decodeCapture(value: string): CaptureRecord {
 
 export function encodeInfo(spec: ChangefeedSpec): string {
   const { id, startKey, endKey, spans, startTs, sink, targetTs, syncpointIntervalUs, redo, splitKeys } = spec;
-  // Left out where it is absent: what etcd holds has a length, and that takes time on the wire.
+  // Absent fields are omitted, because the value's length affects the simulated time on the network.
   return JSON.stringify({
     id,
     startKey,

@@ -333,7 +333,7 @@ describe('the kv-client', () => {
     });
     const early = lock('t1_r2', 8_000);
     bench.txns(second, [lock('t1_r1', 8_500), early]);
-    // Not there yet: the store has not come as far as the lock.
+    // The resolved ts has not reached the lock yet.
     bench.client.onResolved(second.requestId, composeTs(7_999, 0), bench.context);
     expect(bench.client.heldBy(0)).toHaveLength(1);
     bench.client.onResolved(second.requestId, composeTs(8_000, 7), bench.context);

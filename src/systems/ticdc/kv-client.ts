@@ -22,7 +22,7 @@ import type { Sorter } from './sorter.ts';
 import { StoreCache } from './store-cache.ts';
 
 export const R_RANGE_LOCK = 'R-RANGE-LOCK';
-/** Kept at both ends of the event feed (tikv#12156). */
+/** Both the store and the capture enforce this rule (tikv#12156). */
 const R_NO_RTS_BEFORE_INIT = 'R-NO-RTS-BEFORE-INIT';
 export const R_SAFE_INTERVAL = 'R-SAFE-INTERVAL';
 
@@ -30,14 +30,14 @@ export const R_SAFE_INTERVAL = 'R-SAFE-INTERVAL';
 const FAILURE_EVERY_US = 100_000;
 const FAILURE_QUEUE_US = 50_000;
 
-/** What every subscription of a span asks for beyond its rows. */
+/** The options that every subscription of a span sends in its register request. */
 export type Wishes = Pick<CdcRegister, 'ownStream' | 'filterLoop'>;
 
 type Retry =
   | { readonly type: 'range'; readonly range: KeyRange }
   | { readonly type: 'region'; readonly task: RegionTask };
 
-/** `limitedBy`: the Region whose failures it must not outrun; 0 when it only waited. */
+/** A retry that waits for its timer. `limitedBy` is the Region whose rate limiter it must pass, or 0 if it is only delayed. */
 interface QueuedRetry {
   readonly retry: Retry;
   readonly limitedBy: RegionId;
@@ -53,7 +53,7 @@ interface QueuedRetry {
  */
 export class KvClient {
   readonly range: KeyRange;
-  /** Once it is set, the frontier stands still until the changefeed starts over. */
+  /** A fatal error, or null. Once it is set, the frontier stops advancing until the changefeed restarts. */
   failure: SinkError | null = null;
   private lock: RangeLock;
   private spanFrontier: SpanFrontier;
@@ -102,7 +102,7 @@ export class KvClient {
     this.unsubscribed.close(this.range);
   }
 
-  /** True when the answer was to a question of this client. */
+  /** Subscribes to the Regions in PD's response. Returns false if the response is not for this client. */
   onScanRegions(message: ScanRegionsResponse, context: CaptureContext): boolean {
     const scan = this.scans.get(message.id);
     if (scan === undefined) return false;
@@ -114,7 +114,7 @@ export class KvClient {
     for (const { region, leaderStore } of message.routes) {
       const rest = { startKey: at, endKey };
       if (!rangesOverlap(region, rest)) continue;
-      // A hole in PD's answer would be a hole in the changefeed: ask again from there.
+      // Skipping a gap in PD's response would lose changes, so ask again from the gap.
       if (region.startKey > at) break;
       const range = { startKey: at, endKey: smallerEnd(region.endKey, endKey) };
       if (leaderStore === 0)
@@ -135,7 +135,7 @@ export class KvClient {
     if (subscription === undefined) return;
     const { rules } = context.env;
     for (const row of message.rows) {
-      // A Region may reach beyond the span, and its scan ignores the asked range.
+      // A Region may extend beyond the span, and its incremental scan ignores the requested range.
       if (this.isMine(row.key)) sorter.push(row, rules);
     }
     for (const each of message.txns ?? []) {
@@ -169,7 +169,7 @@ export class KvClient {
     this.spanFrontier.forward(subscription.lock, lowered);
   }
 
-  /** The stream to a store broke: its subscriptions begin again from what they reached. */
+  /** Handles a broken stream to a store: its ranges are subscribed again from their last resolved ts. */
   onDisconnected(process: ProcessId, context: CaptureContext): void {
     const broken = [...this.byRequest.values()].filter((subscription) => subscription.process === process);
     for (const subscription of broken) {
@@ -180,12 +180,12 @@ export class KvClient {
     if (process === context.env.upstreamPd) this.askAgain(Infinity, context);
   }
 
-  /** Another member of PD is asked from now on: also what the former one has not answered. */
+  /** Resends all unanswered Region scans after a switch to another PD member. */
   onPdChanged(context: CaptureContext): void {
     this.askAgain(Infinity, context);
   }
 
-  /** Asks PD again for what it has not answered since `timeoutUs`. */
+  /** Resends the Region scans that PD has not answered within `timeoutUs`. */
   checkTimeouts(timeoutUs: number, context: CaptureContext): void {
     this.askAgain(context.ctx.monotonicUs() - timeoutUs, context);
   }
@@ -198,7 +198,7 @@ export class KvClient {
     else this.again(queued.limitedBy, queued.retry, context);
   }
 
-  /** What holds the frontier: the slowest piece and why it does not move. */
+  /** Returns the reasons that hold back the slowest piece of the frontier. */
   heldBy(nowUs: number): readonly ResolvedTsHoldReason[] {
     const slowest = this.spanFrontier.slowest;
     for (const subscription of this.byRequest.values()) {
@@ -260,21 +260,21 @@ export class KvClient {
     return copy;
   }
 
-  /** R-SAFE-INTERVAL is TiKV-CDC's. TiCDC, which replicates tables, has none. */
+  /** Returns the safe interval for this span, or 0. R-SAFE-INTERVAL comes from TiKV-CDC; TiCDC, which replicates tables, has none. */
   private safeIntervalUs({ rules, config, safeIntervalFor = 'all' }: Env): number {
     const pays = safeIntervalFor === 'raw' ? !isTableKey(this.range.startKey) : safeIntervalFor === 'all';
     return pays && ruleOn(rules, R_SAFE_INTERVAL) ? config.ticdc.safeIntervalUs : 0;
   }
 
-  /** In the order of the store, where the records of tables come after all raw keys. */
+  /** True if the span contains the user key. Keys are compared in the store's order, where table records follow all raw keys. */
   private isMine(key: string): boolean {
     const { startKey, endKey } = this.range;
     return (startKey === '' && endKey === '') || rangeContains(this.range, encodeRawKey(key));
   }
 
   /**
-   * All that the span has of a Region, also where only a part of it was lost: after a merge the other part is still
-   * subscribed in a Region that is gone, and the whole has to wait for it and go on from the older of the two.
+   * Returns the whole overlap of the Region with the span, even if only part of it lost its subscription. After a merge, the other part is
+   * still subscribed in a Region that no longer exists. The new subscription must wait for it, and start from the older resolved ts.
    */
   private partOf(region: KeyRange): KeyRange {
     const { startKey, endKey } = this.range;
@@ -329,7 +329,7 @@ export class KvClient {
       resolved: checkpoint,
     });
     context.router.set(requestId, this.table);
-    // Told at once, so that a range which fell back holds the frontier from now on.
+    // Update the frontier now, so that a range whose ts fell back holds it from this moment on.
     this.spanFrontier.forward(wanted, checkpoint);
     const register: CdcRegister = {
       kind: 'cdc.register',
@@ -373,7 +373,7 @@ export class KvClient {
     }
   }
 
-  /** Unlocks at what was reached, and lets those try that waited for the range. */
+  /** Unlocks a subscription's range at its resolved ts, and retries the tasks that were waiting for a range. */
   private release(subscription: Subscription, context: CaptureContext): void {
     this.byRequest.delete(subscription.requestId);
     context.router.delete(subscription.requestId);
@@ -395,7 +395,7 @@ export class KvClient {
     context.ctx.send(subscription.process, message);
   }
 
-  /** At once while the Region has not failed too often lately, else from the queue. */
+  /** Retries at once if the Region's rate limiter allows, or else after a delay. */
   private again(region: RegionId, retry: Retry, context: CaptureContext): void {
     let limiter = this.limiters.get(region);
     if (limiter === undefined) {
@@ -429,7 +429,7 @@ export class KvClient {
   }
 }
 
-/** `ts` less a whole number of milliseconds (R-SAFE-INTERVAL). */
+/** Returns `ts` lowered by `byUs`, rounded down to whole milliseconds (R-SAFE-INTERVAL). */
 function lowerTs(ts: Ts, byUs: number): Ts {
   return Math.max(TS_ZERO, ts - Math.floor(byUs / 1_000) * LOGICAL_PER_TICK) as Ts;
 }

@@ -10,15 +10,15 @@ import type { PdClock } from './pd-clock.ts';
 import type { Retries } from './retries.ts';
 import type { StatusWrite } from './status-writer.ts';
 
-/** The first timestamp of all: replicate what was written before, too. */
+/** The lowest start ts. A changefeed that starts here also replicates all earlier writes. */
 export const BEGINNING = 1 as Ts;
 
-/** No two changefeeds of one name share an epoch, so nothing of a removed one is taken for its successor's. */
+/** The epochs reserved for each changefeed of one name, so that messages of a removed changefeed cannot be mistaken for its successor's. */
 const EPOCHS_PER_GENERATION = 1_000_000;
 
 /**
  * Decides when a changefeed starts, stops, resumes, is updated, finishes or loses its history to GC. Each decision is a status for the
- * owner to save. What errors do to the state is in `retries.ts`.
+ * owner to save. State changes caused by errors are in `retries.ts`.
  */
 export class Lifecycle {
   private firstSeenUs = new Map<ChangefeedId, number>();
@@ -31,7 +31,9 @@ export class Lifecycle {
     private readonly retries: Retries,
   ) {}
 
-  /** Carried out at the next tick at which the changefeed is in another state. */
+  /**
+   * Queues a request to stop, resume or remove a changefeed. A later tick carries it out, unless the changefeed is already in that state.
+   */
   setChangefeed(order: SetChangefeed): void {
     this.wanted.set(order.changefeed, order);
   }
@@ -40,13 +42,13 @@ export class Lifecycle {
     this.updates.set(changefeed, { ...this.updates.get(changefeed), ...change });
   }
 
-  /** The first status of a changefeed; null while it waits for PD. */
+  /** Returns the first status of a new changefeed, or null while it waits for PD. */
   first(spec: ChangefeedSpec, context: CaptureContext): StatusWrite | null {
-    // The order may have been meant for its predecessor. One that is meant for this changefeed comes again.
+    // A queued removal may have been for an earlier changefeed of this name. If it is for this one, it will be sent again.
     if (this.wanted.get(spec.id)?.to === 'removed') this.wanted.delete(spec.id);
     const seenUs = this.firstSeenUs.get(spec.id) ?? context.ctx.monotonicUs();
     this.firstSeenUs.set(spec.id, seenUs);
-    // 'now' needs a TSO asked for after the changefeed existed; the beginning only the proof that PD answers.
+    // 'now' needs a TSO that was requested after the changefeed was created. Any other start only needs some response from PD.
     if (spec.startTs === 'now' && !this.clock.isNewerThan(seenUs)) return null;
     if (this.clock.now === TS_ZERO) return null;
     const { start, answered, lost } = this.gc.ensure(spec.id, 'creating', this.startOf(spec), context);
@@ -56,7 +58,10 @@ export class Lifecycle {
     return { status: { checkpoint: start, resolved: start, state, epoch }, reason: lost ?? ['feed.created'] };
   }
 
-  /** The most urgent change that is due; null for none. An order is used up by it, so ask only when it can be saved. */
+  /**
+   * Returns the most urgent status change that is due, or null. This consumes a queued request, so call it only when the result can be
+   * saved.
+   */
   next(
     spec: ChangefeedSpec,
     stored: StoredStatus,
@@ -71,7 +76,7 @@ export class Lifecycle {
     );
   }
 
-  /** What the console asked for. A stop gives the changefeed a new epoch, so that its processors end. */
+  /** Returns the status change that the console requested, or null. A stop starts a new epoch, which ends the changefeed's processors. */
   ordered({ id, status }: StoredStatus, reached: Position, context: CaptureContext): StatusWrite | null {
     const order = this.wanted.get(id);
     if (order === undefined) return null;
@@ -125,14 +130,16 @@ export class Lifecycle {
     };
   }
 
-  /** Its processors end with the old epoch, and the next ones begin at the checkpoint with what it is now. */
+  /**
+   * Returns the status for a queued update, or null. The new epoch restarts the processors at the checkpoint, with the new configuration.
+   */
   private updated(spec: ChangefeedSpec, status: ChangefeedStatus, reached: Position): StatusWrite | null {
     const change = this.updates.get(spec.id);
     if (change === undefined) return null;
     this.updates.delete(spec.id);
-    // The operator repeats an order until etcd shows it.
+    // The console repeats a request until etcd shows the change.
     if (isNoOpChange(spec, change)) return null;
-    // A barrier beyond the checkpoint says nothing of the tables that a new filter adds.
+    // A barrier beyond the checkpoint did not consider the tables that a new filter adds, so it is discarded.
     const isStale = change.filter !== undefined && reached.barrier !== reached.checkpoint;
     return {
       status: { ...status, ...reached, ...(isStale ? { barrier: undefined } : {}), epoch: status.epoch + 1 },
@@ -141,7 +148,7 @@ export class Lifecycle {
     };
   }
 
-  /** What it would need to go on from its checkpoint may be collected: it cannot recover. */
+  /** Returns a `failed` status if GC may have collected data after the changefeed's checkpoint, or else null. This failure is permanent. */
   private lostToGc(status: ChangefeedStatus, context: CaptureContext): StatusWrite | null {
     if (!needsHistory(status) || this.clock.now === TS_ZERO) return null;
     const reason = this.gc.lost(status.checkpoint, this.clock.now, context);
@@ -158,7 +165,7 @@ function finished({ targetTs }: ChangefeedSpec, status: ChangefeedStatus): Statu
   };
 }
 
-/** One that has lost its history to GC cannot go on anyway, and one that has finished needs nothing (tiflow: NeedBlockGC). */
+/** True if the changefeed must hold back GC. One that has finished, or has already lost its history, does not (tiflow: NeedBlockGC). */
 function needsHistory({ state, resumable }: ChangefeedStatus): boolean {
   return state === 'failed' ? resumable === true : state !== 'finished';
 }

@@ -12,7 +12,7 @@ export class Limiter {
     this.levelUs = everyUs * burst;
   }
 
-  /** Takes a token when there is one. */
+  /** Takes a token if one is available, and returns whether it did. */
   allow(nowUs: number): boolean {
     this.fill(nowUs);
     if (this.levelUs < this.everyUs) return false;
@@ -20,7 +20,7 @@ export class Limiter {
     return true;
   }
 
-  /** Time until the next token, 0 when there is one. */
+  /** Returns the time until the next token, or 0 if one is available. */
   waitUs(nowUs: number): number {
     this.fill(nowUs);
     return Math.max(0, this.everyUs - this.levelUs);

@@ -24,58 +24,58 @@ export const R_RESOLVE_STUCK_LOCKS = 'R-RESOLVE-STUCK-LOCKS';
 
 const REQUEST_BYTES = 64;
 
-/** Asks for PD's time, not about a key. */
+/** The caller index reserved for timestamp requests to PD. */
 const TIME = 0;
 const TIME_QUESTION: Question = {
   ...{ index: TIME, request: 0, deadlineUs: Infinity, undetermined: false, calls: [] },
   ...{ scan: null, startTs: TS_ZERO },
 };
 
-/** A search of a Region for the locks of transactions that began up to `upTo`. `nowTs` is PD's time when it began. */
+/** A scan of a Region for the locks of transactions with a start ts up to `upTo`. `nowTs` is PD's time when the scan began. */
 interface Scan {
   readonly region: Region;
   readonly upTo: Ts;
   readonly nowTs: Ts;
 }
 
-/** What is asked: for the locks of a Region, or about one transaction. It is never given up. */
+/** A pending request, for a Region's locks or about one transaction. It has no deadline. */
 interface Question extends Caller {
-  /** Null: it is about a transaction. */
+  /** The lock scan that the request belongs to, or null if the request is about a transaction. */
   readonly scan: Scan | null;
   readonly startTs: Ts;
 }
 
-/** What is being found out about a transaction, and PD's time when its locks were found. */
+/** The progress in resolving one transaction's locks, and PD's time when they were found. */
 interface Known {
   readonly inquiry: Inquiry;
   readonly nowTs: Ts;
 }
 
 /**
- * The watchdog of a capture over resolved timestamps that stand still (tiflow: pkg/txnutil/lock_resolver.go): a client
- * may have died while its locks stand, and readers clean up only the keys that they read. A lock whose transaction is
- * alive is left alone.
+ * Resolves the locks that keep a Region's resolved ts from advancing (tiflow: pkg/txnutil/lock_resolver.go). A client may have died while
+ * holding locks, and readers clean up only the keys that they read. The locks of live transactions are left alone.
  *
  *   a Region:       rising ──not risen for resolveLockLagUs──▶ time asked of PD ──▶ locks scanned
  *                     ▲                                            ▲ after resolveLockIntervalUs │ one transaction each
  *                     └── rises ──────────────────── stands still ─┴────────────────────────────┘
  *
  *   a transaction:  status ─┬─ alive, or its primary is not there yet ────────────▶ left alone
- *                           ├─ committed, rolled back (its time was over) ──▶ resolving ──every key told──▶ done
- *                           └─ asynchronous commit whose time is over ─▶ secondaries ─▶ resolving
+ *                           ├─ committed, or rolled back after its TTL ──▶ resolving ──all keys resolved──▶ done
+ *                           └─ async commit whose TTL has expired ─▶ secondaries ─▶ resolving
  */
 export class LockResolver {
   private tikv: TikvClient | null = null;
   private questions = new Map<number, Question>();
   private lastQuestion = 0;
-  /** When a Region's locks were last looked for, and where they are being looked for now. */
+  /** The time at which each Region's last lock scan began. */
   private lookedUs = new Map<RegionId, number>();
+  /** The Regions whose locks are being scanned now. */
   private scanning = new Set<RegionId>();
   private askedTime = false;
-  /** By start ts. */
+  /** The transactions whose locks are being resolved, by start ts. */
   private inquiries = new Map<Ts, Known>();
 
-  /** Begins to look every `resolveLockTickUs`. */
+  /** Sets the timer for the next check, which runs every `resolveLockTickUs`. */
   start(context: CaptureContext): void {
     setTimer(context, context.env.config.ticdc.resolveLockTickUs, 'ticdc.resolve-locks');
   }
@@ -91,7 +91,7 @@ export class LockResolver {
     this.tikv.askTs(TIME, host, context.ctx);
   }
 
-  /** False when the message is no answer to this resolver. */
+  /** Handles a response from a store or PD. Returns false if the message is not for this resolver. */
   receive(
     from: ProcessId,
     message: Message,
@@ -126,7 +126,10 @@ export class LockResolver {
     return index === TIME ? TIME_QUESTION : must(this.questions.get(index), 'question');
   }
 
-  /** PD's time. Locks far above the resolved ts do not hold it, and are left alone (tiflow: cdc/puller/multiplexing_puller.go). */
+  /**
+   * Starts lock scans of the stuck Regions once PD's time arrives. Locks far above the resolved ts do not hold it back, and are skipped
+   * (tiflow: cdc/puller/multiplexing_puller.go).
+   */
   onTime(nowTs: Ts, subscriptions: Iterable<Subscription>, context: CaptureContext): void {
     this.askedTime = false;
     const lagMs = Math.floor(context.env.config.ticdc.resolveLockLagUs / US_PER_MS);
@@ -162,7 +165,7 @@ export class LockResolver {
     }
   }
 
-  /** One subscription of each Region whose resolved ts stands still and which is due for a look. */
+  /** Returns one subscription for each Region whose resolved ts is stuck and that is due for a lock scan. */
   private stuck(subscriptions: Iterable<Subscription>, context: CaptureContext): readonly Subscription[] {
     const { resolveLockLagUs, resolveLockIntervalUs } = context.env.config.ticdc;
     const nowUs = context.ctx.monotonicUs();
@@ -191,7 +194,7 @@ export class LockResolver {
     if (keyError === null) context.ctx.trace({ kind: 'puller.locks-scanned', ...found });
     for (const lock of locks) this.onLock(lock, nowTs, context);
     const last = context.ctx.reaches('ticdc.lock-page', locks.length, region.id) ? locks.at(-1) : undefined;
-    // A lock on its way into the log refuses the scan: the next look will find it there.
+    // A lock that is still being written makes the scan fail. The next scan will find that lock.
     if (last === undefined) this.scanning.delete(region.id);
     else this.scan(scan, last.key, context);
   }
@@ -203,13 +206,13 @@ export class LockResolver {
       return;
     }
     const { inquiry } = known;
-    // A transaction whose end is being told is found again, should this key not be told of it.
+    // If the transaction is already being resolved without this key, a later scan finds the lock again.
     if (inquiry.phase === 'telling' || inquiry.keys.includes(lock.key)) return;
     const keys = [...inquiry.keys, lock.key];
     this.inquiries.set(lock.startTs, { ...known, inquiry: { ...inquiry, keys } });
   }
 
-  /** The inquiry goes on: remembers how far it is and sends its requests. */
+  /** Records the next step of resolving a transaction, and sends that step's requests. */
   private take({ inquiry, asks }: Step, nowTs: Ts, context: CaptureContext): void {
     const { phase, commitTs, lock } = inquiry;
     const { startTs } = lock;
@@ -281,7 +284,7 @@ class ResolverHost implements ClientHost {
     setTimer(this.context, us, 'ticdc.lock-resolver', '', 0, due);
   }
 
-  // Questions have no deadline, are about one key each, and the trace tells what was found, not every attempt.
+  // These callbacks are unused: requests have no deadline and one key each, and only results are traced, not attempts.
   onGaveUp(): void {}
   onScattered(): void {}
   onNoTs(): void {}

@@ -1,28 +1,31 @@
 import type { CdcRow, CdcTxnRow } from '../tikv/msg.ts';
 
 /**
- * Puts the two halves of a transaction's row together (TiCDC, kvclient's matcher): the lock brought the value, the
- * commit brings the commit ts. While the incremental scan runs, the end of a row may come before its lock: it waits.
+ * Matches each prewrite event, which has the value, with its commit event, which has the commit ts (TiCDC, kvclient's matcher). During the
+ * incremental scan, a commit or rollback may arrive before its prewrite, and is kept until the scan ends.
  *
  *     PREWRITE ──▶ held ──COMMIT──▶ row          COMMIT, ROLLBACK before PREWRITE ──▶ early ──INITIALIZED──▶ matched
  *                   └──ROLLBACK──▶ dropped
  */
 export class Matcher {
-  /** By key and start ts. */
+  /** The prewrites that wait for their commit or rollback, by start ts and key. */
   private held = new Map<string, CdcTxnRow>();
   private early: CdcTxnRow[] = [];
 
-  /** A commit came after the scan, and its value never did. Going on would lose the row (tiflow: cdc/kv/shared_region_worker.go). */
+  /**
+   * True for a commit that arrives after the scan without a matching prewrite. Continuing would lose the row (tiflow:
+   * cdc/kv/shared_region_worker.go).
+   */
   isUnmatched({ phase, startTs, key }: CdcTxnRow, initialized: boolean): boolean {
     return initialized && phase === 'commit' && !this.held.has(`${startTs} ${key}`);
   }
 
-  /** Locks whose end is not known yet. */
+  /** The number of prewrites that wait for their commit or rollback. */
   get size(): number {
     return this.held.size;
   }
 
-  /** The lock with the smallest start ts among those whose end is not known, null without any. O(locks). */
+  /** Returns the waiting prewrite with the lowest start ts, or null. It takes O(locks) time. */
   oldest(): CdcTxnRow | null {
     let oldest: CdcTxnRow | null = null;
     for (const lock of this.held.values()) {
@@ -31,7 +34,7 @@ export class Matcher {
     return oldest;
   }
 
-  /** The complete row, or null. */
+  /** Handles one transaction event. Returns the committed row if the event completes one, or else null. */
   take(row: CdcTxnRow, initialized: boolean): CdcRow | null {
     const name = `${row.startTs} ${row.key}`;
     switch (row.phase) {
@@ -55,7 +58,9 @@ export class Matcher {
     }
   }
 
-  /** The scan is over: all locks are known, so what came early finds its own, or was part of the scan. */
+  /**
+   * Matches the early events once the scan has ended, and returns the committed rows. An event without a prewrite was covered by the scan.
+   */
   takeEarly(): CdcRow[] {
     const early = this.early;
     this.early = [];

@@ -13,19 +13,19 @@ import {
 } from './keys.ts';
 import type { ChangefeedSpec } from './msg.ts';
 
-/** A changefeed's status, and the etcd revision that wrote it: what a change of it is guarded by. */
+/** A changefeed's status, and the etcd revision that wrote it. The next write is conditional on that revision. */
 export interface StoredStatus {
   readonly id: ChangefeedId;
   readonly status: ChangefeedStatus;
   readonly modRevision: number;
 }
 
-/** The capture cluster's keys as this capture last saw them: loaded once, then kept up by a watch. */
+/** This capture's copy of the capture cluster's etcd keys. It is loaded once, then updated by a watch. */
 export class Mirror {
   private keys = new Map<string, EtcdKeyValue>();
   private seenRevision = 0;
 
-  /** Everything up to here has been seen; 0 before the first load. */
+  /** The etcd revision up to which the copy is complete, or 0 before the first load. */
   get revision(): number {
     return this.seenRevision;
   }
@@ -47,7 +47,7 @@ export class Mirror {
     return this.keys.has(key);
   }
 
-  /** The winning candidate: smallest create revision. */
+  /** The key of the owner election's winner, which has the lowest create revision, or null. */
   get winner(): EtcdKeyValue | null {
     let winner: EtcdKeyValue | null = null;
     for (const kv of this.keys.values()) {
@@ -57,7 +57,7 @@ export class Mirror {
     return winner;
   }
 
-  /** Live captures, in the order they registered. */
+  /** Returns the live captures, in order of registration. */
   captures(): readonly CaptureRecord[] {
     const found: EtcdKeyValue[] = [];
     for (const kv of this.keys.values()) if (kv.key.startsWith(CAPTURE_PREFIX)) found.push(kv);
@@ -69,7 +69,7 @@ export class Mirror {
     return this.keys.has(CAPTURE_PREFIX + capture);
   }
 
-  /** Changefeeds in the order they were created. */
+  /** Returns the changefeeds, in order of creation. */
   changefeeds(): readonly ChangefeedSpec[] {
     const found: EtcdKeyValue[] = [];
     for (const kv of this.keys.values()) if (changefeedOfInfo(kv.key) !== null) found.push(kv);

@@ -7,35 +7,35 @@ import type { Message } from '../../sim/actor.ts';
 
 /** Messages of the capture cluster: from the console to a capture, and between owner and captures. */
 
-/** What a person asks for when creating a changefeed. Keys are user keys; '' is "no bound". */
+/** The configuration of a changefeed. Keys are user keys, and '' means no bound. */
 export interface ChangefeedSpec extends DisasterRecoverySpec {
   readonly id: ChangefeedId;
   readonly startKey: string;
   readonly endKey: string;
-  /** Rules that choose among the tables of that range by name; absent: all. */
+  /** Filter rules that select tables in the range by name. Absent means all tables. */
   readonly filter?: readonly string[];
   /** How many spans the range is divided into; at least 1. */
   readonly spans: number;
-  /** `beginning` also copies what was written before; `now` starts at a TSO taken by the owner. */
+  /** The start ts. `beginning` also replicates all earlier writes, and `now` starts at a TSO that the owner takes. */
   readonly startTs: 'now' | 'beginning' | Ts;
-  /** Where it writes to; absent: the downstream TiKV cluster. */
+  /** The sink URI. Absent means the downstream TiKV cluster. */
   readonly sink?: string;
-  /** It ends when it has written everything up to here; absent: it goes on. */
+  /** The ts at which the changefeed finishes, once it has written everything up to it. Absent means never. */
   readonly targetTs?: Ts;
-  /** It marks what it writes, and leaves out what another changefeed has marked. */
+  /** True for bidirectional replication: the changefeed marks its writes, and skips writes that another changefeed has marked. */
   readonly bdrMode?: boolean;
-  /** User keys at which its spans are divided. */
+  /** Additional user keys at which the changefeed's spans are divided. */
   readonly splitKeys?: readonly string[];
-  /** How many changefeeds had this name before; absent: none. */
+  /** The number of earlier changefeeds with this name. Absent means 0. */
   readonly generation?: number;
 }
 
-/** A changefeed's share of the key space, in user keys. `id` is how it is written: `[a, n)`. */
+/** A part of a changefeed's key range, in user keys. `id` is the range as text, such as `[a, n)`. */
 export interface Span {
   readonly id: string;
   readonly startKey: string;
   readonly endKey: string;
-  /** The id of the table that it is of, in a document with tables. */
+  /** The id of the table that the span belongs to, in a scenario with tables. */
   readonly table?: number;
 }
 
@@ -44,33 +44,33 @@ export type TableState = 'Absent' | 'Preparing' | 'Prepared' | 'Replicating' | '
 
 export interface TableStatus {
   readonly span: string;
-  /** As in its `Span`. */
+  /** The id of the table that the span belongs to, as in `Span.table`. */
   readonly table?: number;
   readonly state: TableState;
   readonly checkpoint: Ts;
   readonly resolved: Ts;
-  /** What holds the checkpoint on this capture, outermost first, each a few words. */
+  /** The reasons that hold back the span's checkpoint on this capture, outermost first. */
   readonly heldBy: readonly ResolvedTsHoldReason[];
-  /** What its sink has failed with. */
+  /** The fatal error of the span's sink, puller or redo writer, if any. */
   readonly error?: SinkError;
-  /** Why its sink is being rebuilt. */
+  /** The error for which the span's sink is being rebuilt, if any. */
   readonly warning?: SinkError;
 }
 
 /* ---- from the console ------------------------------------------------------------------------------- */
 
-/** Creates a changefeed; to any capture. Creating one that exists does nothing. */
+/** Asks any capture to create a changefeed. It does nothing if the changefeed exists. */
 export interface CreateChangefeed extends Message {
   readonly kind: 'ticdc.create-changefeed';
   readonly spec: ChangefeedSpec;
 }
 
-/** The owner gives up its ownership and campaigns again. */
+/** Asks the owner to resign and then campaign again. */
 export interface ResignOwner extends Message {
   readonly kind: 'ticdc.resign-owner';
 }
 
-/** Moves one span to the capture that runs in `toProcess`; to the owner. Ignored unless the span is Replicating. */
+/** Asks the owner to move one span to the capture in `toProcess`. Ignored unless the span is Replicating. */
 export interface MoveSpan extends Message {
   readonly kind: 'ticdc.move-span';
   readonly changefeed: ChangefeedId;
@@ -78,23 +78,23 @@ export interface MoveSpan extends Message {
   readonly toProcess: string;
 }
 
-/** Stops a changefeed, lets it go on from its checkpoint, or removes it; to the owner. */
+/** Asks the owner to stop a changefeed, resume it from its checkpoint, or remove it. */
 export interface SetChangefeed extends Message {
   readonly kind: 'ticdc.set-changefeed';
   readonly changefeed: ChangefeedId;
   readonly to: 'stopped' | 'normal' | 'removed';
-  /** With `normal`: it goes on from here instead (--overwrite-checkpoint-ts). */
+  /** With `normal`, the ts from which to resume instead of the checkpoint (--overwrite-checkpoint-ts). */
   readonly checkpoint?: 'now' | Ts;
 }
 
-/** Changes what a changefeed is; to the owner. It goes on from its checkpoint, with new spans. */
+/** Asks the owner to change a changefeed's configuration. The changefeed continues from its checkpoint, with new spans. */
 export interface UpdateChangefeed extends Message {
   readonly kind: 'ticdc.update-changefeed';
   readonly changefeed: ChangefeedId;
   readonly change: Pick<ChangefeedSpec, 'sink' | 'targetTs' | 'splitKeys' | 'filter'>;
 }
 
-/** The capture that runs in `process` is to give its spans away. The owner passes it on. */
+/** Asks the capture in `process` to give up its spans. The owner forwards the message to it. */
 export interface DrainCapture extends Message {
   readonly kind: 'ticdc.drain-capture';
   readonly process: string;
@@ -106,7 +106,7 @@ interface OwnerHeader extends Message {
   readonly changefeed: ChangefeedId;
   readonly changefeedEpoch: number;
   readonly ownerRevision: number;
-  /** The incarnation it is meant for: a process that started again is another capture. */
+  /** The id of the capture that the message is for. A restarted process has a new id. */
   readonly capture: CaptureId;
 }
 
@@ -118,19 +118,21 @@ interface AgentHeader extends Message {
   readonly processorEpoch: number;
 }
 
-/** Asks a capture for the state of its tables, and of `spans` even when it has no such table. */
+/** Asks a capture for the state of all its tables, and of each of `spans` even if the capture does not have it. */
 export interface Heartbeat extends OwnerHeader {
   readonly kind: 'ticdc.heartbeat';
   readonly spans: readonly string[];
-  /** Nothing later may go downstream; absent: no syncpoint is due. */
+  /** The syncpoint barrier: no later row may go downstream. Absent if the changefeed has no syncpoints. */
   readonly barrier?: Ts;
-  /** Nor anything later than this: the redo log reaches up to here. Absent: there is none, or the owner does not know yet. */
+  /** The redo log's durable ts: no later row may go downstream. Absent without a redo log, or while the owner does not know it. */
   readonly durable?: Ts;
-  /** Absent in a document without tables. */
+  /** The DDL barriers. Absent in a scenario without tables. */
   readonly ddl?: DdlBarriers;
 }
 
-/** Nothing later may go downstream, since a schema change comes first or may do so. */
+/**
+ * The timestamps after which no row may go downstream, for all tables and per table, because a schema change may have to be executed first.
+ */
 export interface DdlBarriers {
   readonly global: Ts;
   readonly tables: readonly { readonly table: number; readonly ts: Ts }[];
@@ -139,11 +141,13 @@ export interface DdlBarriers {
 export interface HeartbeatResponse extends AgentHeader {
   readonly kind: 'ticdc.heartbeat-response';
   readonly tables: readonly TableStatus[];
-  /** Each coordinator learns it from the capture itself, so a drain outlives owners and epochs. */
+  /** True if the capture is draining. Each coordinator learns this from the capture itself, so a drain outlives owners and epochs. */
   readonly drained?: true;
 }
 
-/** `secondary`: prepare without writing downstream. `checkpoint`: replicate what is later than this. */
+/**
+ * Tells a capture to add or remove a span. With `secondary`, it only prepares and writes nothing. It replicates changes after `checkpoint`.
+ */
 export interface DispatchTable extends OwnerHeader {
   readonly kind: 'ticdc.dispatch-table';
   readonly processorEpoch: number;
@@ -151,7 +155,7 @@ export interface DispatchTable extends OwnerHeader {
   readonly action: 'add' | 'remove';
   readonly secondary: boolean;
   readonly checkpoint: Ts;
-  /** Grows with every change in etcd: a later writer of a span has a larger one (R-FENCE). */
+  /** The fencing token, which is the owner's newest etcd revision. A later writer of a span has a higher one (R-FENCE). */
   readonly token: number;
 }
 

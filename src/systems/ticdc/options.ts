@@ -4,24 +4,25 @@ import type { ZoneId, ChangefeedId, ProcessId } from '../../model/ids.ts';
 import type { DisasterRecoverySpec } from '../../model/recovery.ts';
 import type { Table } from '../../model/table-row.ts';
 
-/** How a capture is started: its place, its settings and whom it talks to. */
+/** The options that a capture starts with: its process and zone, its settings, and the servers that it uses. */
 export interface CaptureOptions {
   readonly process: ProcessId;
   readonly zone: ZoneId;
   readonly config: SystemConfig;
   readonly rules: RuleSet;
-  /** Absent: for all spans. */
+  /** The spans to which the safe interval applies. Absent means all. */
   readonly safeIntervalFor?: RawKvCdcDelaySources['safeIntervalFor'] | undefined;
   readonly etcd: ProcessId;
-  /** Where etcd has several: whom to ask, the first one first. */
+  /** All etcd members, if there are several, in the order in which they are tried. */
   readonly etcdMembers?: readonly ProcessId[];
   readonly upstreamPd: ProcessId;
   /** All members of the upstream PD, where there are more than `upstreamPd`. */
   readonly upstreamPdMembers?: readonly ProcessId[];
-  /** PD of the cluster that it writes to, and all its members where there are more. */
+  /** The PD of the downstream cluster. */
   readonly recoveryPd: ProcessId;
+  /** All members of the downstream PD, if there are several. */
   readonly recoveryPdMembers?: readonly ProcessId[];
-  /** Those with `atUs` 0 are created by the captures themselves; the others by `ticdc.create-changefeed`. */
+  /** The configured changefeeds. Captures create those with `atUs` 0 themselves, and the others on `ticdc.create-changefeed`. */
   readonly changefeeds: readonly ConfiguredChangefeed[];
   /** The tables that the run began with; absent: there is no job table, and no schema changes. */
   readonly tables?: readonly Table[];
@@ -34,18 +35,18 @@ export interface ConfiguredChangefeed extends DisasterRecoverySpec {
   readonly endKey: string;
   readonly filter?: readonly string[];
   readonly spans: number;
-  /** 'beginning' when omitted. */
+  /** The point from which the changefeed replicates. Default 'beginning'. */
   readonly startTs?: 'now' | 'beginning';
   readonly sink?: string;
-  /** Of PD's clock, µs. */
+  /** The time at which the changefeed finishes, in µs on PD's clock. */
   readonly targetTs?: number;
   readonly bdrMode?: boolean;
   readonly splitKeys?: readonly string[];
 }
 
 export interface CaptureStatus {
-  /** All of the page's row but its health, which the process itself cannot know. */
+  /** The capture's row for the frame, without its health, which the process itself cannot know. */
   readonly capture: Omit<CaptureRow, 'health'>;
-  /** Null unless this capture owns. */
+  /** The changefeeds' rows, or null unless this capture is the owner. */
   readonly changefeeds: readonly ChangefeedRow[] | null;
 }

@@ -33,7 +33,7 @@ test('goes on after a refused write, though the watch never shows the revision o
   const { id } = stop();
   const purpose = must(etcd.take(id), 'what was asked');
   if (purpose.for !== 'status') throw new Error(purpose.for);
-  // PD's own keys have moved the revision meanwhile; nobody who watches the captures' keys is told.
+  // PD's own keys have advanced the revision meanwhile, which a watch on the captures' keys does not report.
   const refused: EtcdTxnResponse = {
     ...{ kind: 'etcd.txn-response', bytes: 32, id, succeeded: false, revision: 90, ranges: [], error: '' },
   };

@@ -22,19 +22,18 @@ import { StatusWriter, type StatusWrite } from './status-writer.ts';
 import { changefeedRow } from './status.ts';
 import type { OwnerWaits } from './waits.ts';
 
-/** tiflow: cdc/owner/ddl_sink.go */
+/** The shortest interval between watermarks to a changefeed's target (tiflow: cdc/owner/ddl_sink.go). */
 const ANNOUNCE_EVERY_US = 1_000_000;
 
 /**
- * What the elected capture does every tick: it learns PD's time, sets changefeeds up, runs their
- * coordinators, persists their progress and keeps PD from collecting what they still need. `revision` is the
- * create revision of its owner key: a newer owner has a larger one.
+ * The owner role of the elected capture. On each tick it fetches PD's time, initializes changefeeds, runs their coordinators, persists
+ * their progress and updates the GC safe point. `revision` is the create revision of its owner key, which is higher for a newer owner.
  */
 export class Owner {
   private coordinators = new Map<ChangefeedId, Coordinator>();
   /** The changefeeds that this owner has seen in etcd. */
   private known = new Map<ChangefeedId, ChangefeedSpec>();
-  /** Of changefeeds that were stopped. Only a start without R-DDL-FORGET looks at them. */
+  /** The DDL managers of stopped changefeeds. They are read only by a restart without R-DDL-FORGET. */
   private retired = new Map<ChangefeedId, DdlManager>();
   private cleanups: readonly LogCleanup[] = [];
   private knownCaptures: readonly CaptureId[] = [];
@@ -43,7 +42,7 @@ export class Owner {
   private retries = new Retries();
   private lifecycle = new Lifecycle(this.clock, this.gc, this.retries);
   private writer: StatusWriter;
-  /** When it last told the readers of a target how far everything is written. */
+  /** By changefeed, the time at which the owner last announced the checkpoint to the target's readers. */
   private announcedUs = new Map<ChangefeedId, number>();
 
   constructor(
@@ -69,7 +68,7 @@ export class Owner {
     this.lifecycle.updateChangefeed(order);
   }
 
-  /** It learns schema changes through the `processor` of its own capture. */
+  /** Runs one owner tick, and returns the messages for the captures. Schema changes come from the `processor` of the same capture. */
   tick(
     mirror: Mirror,
     etcd: EtcdClient,
@@ -114,7 +113,10 @@ export class Owner {
     return out;
   }
 
-  /** The answer to a removal can be lost, and a former owner's removal can take effect late. */
+  /**
+   * Detects removed changefeeds from the etcd watch. The response to a removal can be lost, and a former owner's removal can take effect
+   * late.
+   */
   onMirrorChanged(mirror: Mirror, context: CaptureContext): void {
     for (const id of this.known.keys()) if (!mirror.has(infoKey(id))) this.onRemoved(id, context);
   }
@@ -127,7 +129,7 @@ export class Owner {
     return this.clock.isOverdue(context);
   }
 
-  /** PD says what it keeps: a changefeed that waited for it begins. */
+  /** Handles PD's response to a safe point update, and starts or resumes a changefeed that was waiting for it. */
   onSafePoint(
     message: UpdateSafePointResponse,
     mirror: Mirror,
@@ -143,7 +145,7 @@ export class Owner {
       this.save(stored, this.lifecycle.ordered(stored, this.reached(stored), context), etcd, context);
   }
 
-  /** An answer of the downstream cluster or of the store of redo logs; false when this owner did not ask. */
+  /** Handles a response from a changefeed's target or the redo log's storage. Returns false if it is not for this owner. */
   answer(from: ProcessId, message: Message, context: CaptureContext): boolean {
     for (const { redo } of this.coordinators.values())
       if (redo?.receive(from, message, context) === true) return true;
@@ -156,7 +158,7 @@ export class Owner {
     return this.cleanups.some((cleanup) => cleanup.receive(from, message, context));
   }
 
-  /** False when the timer is none of this owner's. */
+  /** Passes a sink timer to a syncpoint writer or DDL sink. Returns false if the timer is not this owner's. */
   timer(table: string, due: object, context: CaptureContext): boolean {
     for (const { points, ddl } of this.coordinators.values()) {
       const writer = [points, ddl?.sink].find((each) => each?.table === table);
@@ -247,7 +249,7 @@ export class Owner {
     return copy;
   }
 
-  /** Forgets everything about the changefeed: its name is free again. */
+  /** Drops all state of a removed changefeed, so that its name can be reused, and starts deleting its redo log. */
   private onRemoved(changefeed: ChangefeedId, context: CaptureContext): void {
     const spec = this.known.get(changefeed);
     if (spec === undefined) return;
@@ -285,7 +287,7 @@ export class Owner {
     this.knownCaptures = alive;
   }
 
-  /** Writes the first status: the changefeed's start. */
+  /** Saves a new changefeed's first status, which has its start ts. */
   private initialize(spec: ChangefeedSpec, etcd: EtcdClient, context: CaptureContext): void {
     this.save({ id: spec.id, modRevision: 0 }, this.lifecycle.first(spec, context), etcd, context);
   }
@@ -306,7 +308,9 @@ export class Owner {
     return fresh;
   }
 
-  /** A coordinator that began while a status was being saved is behind that status. */
+  /**
+   * Returns the changefeed's newest position. A coordinator that started during a save can be behind the stored status, which then counts.
+   */
   private reached({ id, status }: StoredStatus): Position {
     const coordinator = this.coordinators.get(id);
     const { checkpoint, resolved, barrier } = status;
@@ -325,7 +329,10 @@ export class Owner {
   }
 }
 
-/** Any different value is written, as in both products: progress is monotone by construction. */
+/**
+ * Returns a status to save if the progress differs from the stored one, or else null. As in TiCDC and TiKV-CDC, any different value is
+ * written, because progress never decreases.
+ */
 function progressOf(coordinator: Coordinator, status: ChangefeedStatus): StatusWrite | null {
   const { checkpoint, resolved, barrier } = coordinator.position;
   if (checkpoint === status.checkpoint && resolved === status.resolved && barrier === status.barrier)

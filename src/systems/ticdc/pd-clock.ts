@@ -3,13 +3,13 @@ import type { TsoRequest, TsoResponse } from '../pd/msg.ts';
 import { pdTimeoutUs } from '../tikv-client/pd-link.ts';
 import type { CaptureContext } from './capture-context.ts';
 
-/** The owner's knowledge of PD's time: it keeps one request for a timestamp under way. */
+/** The owner's view of PD's time. It keeps at most one timestamp request in flight. */
 export class PdClock {
   private newest = TS_ZERO;
-  /** The request under way; 0 for none. */
+  /** The id of the request in flight, or 0. */
   private requestId = 0;
   private sentAtUs = 0;
-  /** When the newest request that PD granted was sent. */
+  /** The time at which the last successful request was sent. */
   private grantedSentAtUs = -1;
 
   /** The newest timestamp from PD; TS_ZERO before the first. */
@@ -17,12 +17,12 @@ export class PdClock {
     return this.newest;
   }
 
-  /** `now` was asked for after this moment of the monotonic clock. */
+  /** True if `now` was requested after the monotonic time `atUs`. */
   isNewerThan(atUs: number): boolean {
     return this.grantedSentAtUs > atUs;
   }
 
-  /** PD has not answered for so long that another member should be asked (migration#286). */
+  /** True if PD's response is so late that another member should be tried (migration#286). */
   isOverdue({ ctx, env }: CaptureContext): boolean {
     return this.requestId !== 0 && ctx.monotonicUs() - this.sentAtUs >= pdTimeoutUs(env.config.client);
   }

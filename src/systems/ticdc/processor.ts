@@ -17,13 +17,13 @@ import type { AgentToOwner, OwnerToAgent } from './msg.ts';
 import type { Table } from './table.ts';
 import type { CaptureWaits } from './waits.ts';
 
-/** What subscribes Regions. */
+/** A component that subscribes to Regions: a table pipeline or the DDL job puller. */
 type Puller = Table | JobPuller;
 
 /** Ticks over which the event rate is averaged: about one second. */
 const RATE_TICKS_MAX = 50;
 
-/** A timer of the work itself. */
+/** A timer that the processor handles, as opposed to the session or the owner. */
 export type WorkTimer = CaptureTimer & {
   readonly kind:
     | 'ticdc.sorter-flush'
@@ -35,13 +35,13 @@ export type WorkTimer = CaptureTimer & {
 };
 
 /**
- * A capture's work under one identity: an agent per running changefeed with its tables, and what all tables share.
+ * The replication work of one capture incarnation: an agent with its tables for each running changefeed, and a shared lock resolver.
  *
  *   stores ──rows, resolved ts──> table by request id ──> its sink ──> target
  *      └── lock resolver <── resolved ts that stand still
  */
 export class Processor {
-  /** Which table a CDC request id belongs to. */
+  /** Maps each CDC request id to the key of its table pipeline. */
   readonly router = new Map<number, string>();
   /** Rows received in each of the last ticks. */
   rowsPerTick: readonly number[] = [];
@@ -52,7 +52,7 @@ export class Processor {
     for (const agent of this.agents.values()) yield* agent.tables;
   }
 
-  /** Null until it runs the changefeed, and in a document without tables. */
+  /** Returns the changefeed's DDL job puller. Null until this processor runs the changefeed, and in a scenario without tables. */
   jobsOf(changefeed: ChangefeedId): JobPuller | null {
     return this.agents.get(changefeed)?.jobs ?? null;
   }
@@ -77,7 +77,7 @@ export class Processor {
     this.resolver.start(context);
   }
 
-  /** Follows the changefeeds in etcd and moves every agent on: what each of them says, one after the other. */
+  /** Starts and stops agents to match the changefeeds in etcd, then ticks each agent and yields its responses. */
   *tick(
     mirror: Mirror,
     context: CaptureContext,
@@ -126,7 +126,7 @@ export class Processor {
 
   /* ---- stores and PD ------------------------------------------------------------------------------------------ */
 
-  /** A changefeed that is not here any more has room for everything: it is dropped. */
+  /** True if the changefeed can accept more events. Always true for one that does not run here, because its events are dropped. */
   hasRoom(changefeed: ChangefeedId, context: CaptureContext): boolean {
     return this.agents.get(changefeed)?.hasRoom(context) ?? true;
   }
@@ -151,7 +151,7 @@ export class Processor {
     for (const each of touched) each.publish(context);
   }
 
-  /** An answer of either cluster's stores or PD: whoever asked takes it. */
+  /** Passes a server's response to the redo writer, lock resolver or table sink that made the request. */
   receive(from: ProcessId, message: Message, context: CaptureContext): void {
     for (const { redo } of this.agents.values()) if (redo?.receive(from, message, context) === true) return;
     if (this.resolver.receive(from, message, this.subscriptions(), context)) return;
@@ -170,12 +170,12 @@ export class Processor {
     this.resolver.disconnected(peer, this.subscriptions(), context);
   }
 
-  /** Another member of the upstream PD is asked from now on: also what the former one has not answered. */
+  /** Resends all unanswered Region scans after a switch to another member of the upstream PD. */
   onPdChanged(context: CaptureContext): void {
     for (const { client } of this.pullers()) client.onPdChanged(context);
   }
 
-  /** Ends everything at once. */
+  /** Drops the work of all agents at once, without waiting for writes in flight. */
   abandon(context: CaptureContext): void {
     for (const agent of this.agents.values()) agent.abandon(context);
   }
@@ -189,7 +189,7 @@ export class Processor {
     return copy;
   }
 
-  /** One agent per running changefeed; a new epoch means that everything of the old one ends. */
+  /** Keeps one agent for each running changefeed. When the epoch changes, the old agent is dropped with all its tables. */
   private followChangefeeds(mirror: Mirror, context: CaptureContext): void {
     for (const [id, agent] of [...this.agents]) {
       if (mirror.has(infoKey(id))) continue;
@@ -228,7 +228,7 @@ export class Processor {
     for (const { client } of this.pullers()) yield* client.subscriptions;
   }
 
-  /** A key begins with the id of its changefeed. */
+  /** Returns the agent for a pipeline key, which starts with the changefeed's id. */
   private agentOf(key: string): Agent | undefined {
     return this.agents.get(key.slice(0, key.indexOf('/')));
   }

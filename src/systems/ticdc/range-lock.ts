@@ -10,16 +10,16 @@ export interface LockedRange extends KeyRange {
 }
 
 export type LockResult =
-  /** Locked; every key of the range was received up to `checkpoint`. */
+  /** The range is now locked. Changes to all its keys have been received up to `checkpoint`. */
   | { readonly type: 'success'; readonly checkpoint: Ts }
-  /** A newer version of the Region holds a part; `uncovered` must be divided again. */
+  /** A Region of the same or a newer version holds part of the range. `uncovered` must be divided into Regions again. */
   | { readonly type: 'stale'; readonly uncovered: readonly KeyRange[] }
-  /** Older subscriptions still hold parts; try again when one is released. */
+  /** Subscriptions of older Region versions hold parts of the range. Try again when one is released. */
   | { readonly type: 'wait' };
 
 /**
- * One subscription per key (R-RANGE-LOCK): before a Region is subscribed its range is locked, and each key's checkpoint
- * outlives the subscription that reached it (migration: cdc/pkg/regionspan/region_range_lock.go).
+ * Ensures one subscription per key (R-RANGE-LOCK). A Region's range is locked before it is subscribed, and each key's checkpoint outlives
+ * the subscription that reached it (migration: cdc/pkg/regionspan/region_range_lock.go).
  */
 export class RangeLock {
   private locked: readonly LockedRange[] = [];
@@ -32,7 +32,7 @@ export class RangeLock {
     this.checkpoints = new SpanFrontier(range, start);
   }
 
-  /** With `exclusive` false the rule is off: whoever asks gets the range. */
+  /** Tries to lock a Region's range. With `exclusive` false, R-RANGE-LOCK is off and the lock always succeeds. */
   tryLock(wanted: LockedRange, exclusive: boolean): LockResult {
     const overlapping = exclusive ? this.locked.filter((held) => conflicts(held, wanted)) : [];
     if (overlapping.length === 0) {
@@ -45,7 +45,7 @@ export class RangeLock {
     return { type: 'wait' };
   }
 
-  /** Releases a range that was received up to `checkpoint`. */
+  /** Unlocks a range whose changes have been received up to `checkpoint`. */
   unlock(held: LockedRange, checkpoint: Ts): void {
     this.locked = this.locked.filter((other) => !sameLock(other, held));
     this.checkpoints.forward(held, checkpoint);
@@ -63,7 +63,7 @@ export class RangeLock {
   }
 }
 
-/** Overlapping keys, or the same Region. */
+/** True if the two locks overlap or are for the same Region. */
 function conflicts(held: LockedRange, wanted: LockedRange): boolean {
   return rangesOverlap(held, wanted) || held.region === wanted.region;
 }
@@ -74,7 +74,7 @@ function sameLock(a: LockedRange, b: LockedRange): boolean {
   );
 }
 
-/** The parts of `range` that none of `covers` holds, in key order. */
+/** Returns the parts of `range` that are outside all of `covers`, in key order. */
 function subtract(range: KeyRange, covers: readonly KeyRange[]): readonly KeyRange[] {
   const sorted = [...covers].sort((a, b) => compareStrings(a.startKey, b.startKey));
   const free: KeyRange[] = [];

@@ -17,22 +17,22 @@ export const R_CKPT_MIN = 'R-CKPT-MIN';
 export const R_REDISPATCH_FROM_CKPT = 'R-REDISPATCH-FROM-CKPT';
 export const R_WAIT_UNDETERMINED = 'R-WAIT-UNDETERMINED';
 
-/** An order for a capture, with the span that it is about and where the capture is to begin. */
+/** A request for a capture to add or remove a span, with the checkpoint from which to replicate. */
 export interface Dispatch extends Order {
   readonly span: Span;
   readonly checkpoint: Ts;
 }
 
 /**
- * The spans of one changefeed, a replication set for each, and how far all of them are (tiflow: cdc/scheduler/internal/v3/replication).
- * It sends nothing: orders and failures wait until the coordinator takes them.
+ * Manages one changefeed's spans, each with a replication set, and their combined progress (tiflow: cdc/scheduler/internal/v3/replication).
+ * It sends nothing itself: the coordinator collects its requests and failures.
  */
 export class ReplicationManager {
   /** The tables that `spans` was made for. */
   private tables: readonly Table[] = [];
   private sets = new Map<string, ReplicationSet>();
   private heldBy = new Map<string, readonly ResolvedTsHoldReason[]>();
-  /** By span, why its sink is being rebuilt. */
+  /** By span, the error for which its sink is being rebuilt. */
   private warnings = new Map<string, ChangefeedStateReason>();
   /** The resolved ts that each span reported last; kept only without R-REDO-MONOTONE. */
   private reported = new Map<string, Ts>();
@@ -54,7 +54,7 @@ export class ReplicationManager {
     return this.resolvedTs;
   }
 
-  /** Why a sink is being rebuilt; null while none is. */
+  /** The error for which a sink is being rebuilt, or null. */
   get warning(): ChangefeedStateReason | null {
     const [first = null] = this.warnings.values();
     return first;
@@ -68,7 +68,7 @@ export class ReplicationManager {
     return this.sets.get(span);
   }
 
-  /** The set with the smallest checkpoint; null without spans. */
+  /** Returns the set with the lowest checkpoint, or null if there are no spans. */
   slowest(): ReplicationSet | null {
     let slowest: ReplicationSet | null = null;
     for (const set of this.sets.values())
@@ -76,19 +76,19 @@ export class ReplicationManager {
     return slowest;
   }
 
-  /** What holds a span back, as its capture last said. */
+  /** Returns the reasons that hold back a span, as its capture last reported them. */
   blame(span: string): readonly ResolvedTsHoldReason[] {
     return this.heldBy.get(span) ?? [];
   }
 
-  /** The ids of the spans in which a capture has a role. */
+  /** Returns the ids of the spans in which a capture has a role. */
   spansOn(capture: CaptureId): readonly string[] {
     const spans: string[] = [];
     for (const set of this.sets.values()) if (set.roleOf(capture) !== null) spans.push(set.span.id);
     return spans;
   }
 
-  /** For the spans that have none, from what the captures have reported. */
+  /** Creates a replication set for each span that has none, from the captures' reports. */
   addSets(captures: CaptureManager, context: CaptureContext): void {
     for (const span of this.spans) {
       if (this.sets.has(span.id)) continue;
@@ -105,7 +105,7 @@ export class ReplicationManager {
     }
   }
 
-  /** One span for each table that there is at the checkpoint. */
+  /** Updates the spans and their sets to match `tables`, the tables that exist at the checkpoint. */
   followTables(tables: readonly Table[], captures: CaptureManager, context: CaptureContext): void {
     if (tables === this.tables) return;
     this.tables = tables;
@@ -119,7 +119,7 @@ export class ReplicationManager {
     this.addSets(captures, context);
   }
 
-  /** Captures that are gone, sets that ended, and failures. */
+  /** Removes departed captures from each set, collects failures, and lets fully removed spans be added again. */
   followSets(captures: CaptureManager, context: CaptureContext): void {
     for (const set of this.sets.values()) {
       for (const capture of [...set.captures])
@@ -166,14 +166,14 @@ export class ReplicationManager {
     return dispatches;
   }
 
-  /** The newest failure of a span since the last call; null for none. */
+  /** Returns the newest failure of a span since the last call, or null. */
   takeFailure(): ChangefeedStateReason | null {
     const { failure } = this;
     this.failure = null;
     return failure;
   }
 
-  /** The smallest of all spans, also of those that no capture has (R-CKPT-MIN). */
+  /** Sets the checkpoint and resolved ts to the minimum over all spans, including those that no capture has (R-CKPT-MIN). */
   advance(ddl: DdlManager | null, context: CaptureContext, syncpoint: Ts = TS_MAX): void {
     const all = ruleOn(context.env.rules, R_CKPT_MIN);
     let checkpoint = ddl?.checkpointMax ?? TS_MAX;
@@ -184,13 +184,13 @@ export class ReplicationManager {
       resolved = minTs(resolved, set.resolved);
     }
     if (checkpoint === TS_MAX) return;
-    // Spans stop at a syncpoint by themselves. Without any, the checkpoint would pass it, and it would never be written.
+    // Spans stop at a syncpoint by themselves. With no spans, the checkpoint would pass the syncpoint, which would then never be written.
     if (this.sets.size === 0) checkpoint = minTs(checkpoint, maxTs(syncpoint, this.checkpointTs));
     this.checkpointTs = checkpoint;
     this.resolvedTs = maxTs(this.resolvedTs, resolved);
   }
 
-  /** Up to where every span has its rows in the redo log. */
+  /** Returns the ts up to which every span's rows are in the redo log. */
   logged(ddl: DdlManager | null, { env }: CaptureContext): Ts {
     const all = ruleOn(env.rules, 'R-REDO-ALL-SPANS');
     // The rows of a table that has no span yet are in no log (R-REDO-DDL).
@@ -234,7 +234,7 @@ export class ReplicationManager {
     return new ReplicationSet(span, this.checkpointTs, this.resolvedTs, wait);
   }
 
-  /** A capture is told to stop the span of a dropped or truncated table for as long as it reports it. */
+  /** Tells a capture to stop the span of a dropped or truncated table, each time that the capture reports it. */
   private removeIfGone(
     to: CaptureId,
     { span: id, table, state }: TableStatus,
@@ -247,16 +247,16 @@ export class ReplicationManager {
       this.carryOut(this.newSet(span, context), context, () => [{ to, action: 'remove', secondary: false }]);
   }
 
-  /** Changes a set, and queues the orders that follow from the change. */
+  /** Changes a set, and queues the resulting requests for captures. */
   private carryOut(set: ReplicationSet, context: CaptureContext, act: () => readonly Order[]): void {
     for (const order of this.change(set, context, act)) {
-      // From the resolved ts: what the dead capture had received but not written is lost (R-REDISPATCH-FROM-CKPT).
+      // Without R-REDISPATCH-FROM-CKPT the span starts at its resolved ts, which loses rows that a dead capture received but did not write.
       const checkpoint = ruleOn(context.env.rules, R_REDISPATCH_FROM_CKPT) ? set.checkpoint : set.resolved;
       this.dispatches.push({ ...order, span: set.span, checkpoint });
     }
   }
 
-  /** Changes a set, and traces its new state. */
+  /** Changes a replication set, and traces its new state. */
   private change(
     set: ReplicationSet,
     context: CaptureContext,
@@ -265,7 +265,7 @@ export class ReplicationManager {
     const { state: from, primary, secondary } = set;
     const orders = act();
     if (set.state !== from || set.primary !== primary || set.secondary !== secondary) {
-      // What one capture has said of the span is not true of its successor.
+      // The span has moved, so the reasons that its previous capture reported no longer apply.
       if ((set.primary ?? set.secondary) !== (primary ?? secondary)) this.heldBy.delete(set.span.id);
       context.ctx.trace({
         kind: 'span.state-changed',

@@ -6,7 +6,7 @@ import type { Span, TableState } from './msg.ts';
 
 export type Role = 'Primary' | 'Secondary' | 'Undetermined';
 
-/** What the coordinator must tell a capture. */
+/** A request to add or remove a span, which the coordinator must send to a capture. */
 export interface Order {
   readonly to: CaptureId;
   readonly action: 'add' | 'remove';
@@ -21,9 +21,8 @@ export interface Report {
 }
 
 /**
- * Where one span is, seen by the owner (tiflow: cdc/scheduler/internal/v3/replication/replication_set.go). Two captures
- * never write it at a time: a move prepares the secondary, stops the primary, waits until it is stopped, and only then
- * promotes.
+ * The owner's state machine for the placement of one span (tiflow: cdc/scheduler/internal/v3/replication/replication_set.go). Two captures
+ * never write the span at once: a move prepares the secondary, stops the primary, waits until it is stopped, and only then promotes.
  *
  *             AddTable                 Prepared              Replicating, no secondary
  *   Absent ────────────> Prepare ───────────────> Commit ─────────────────────────────> Replicating
@@ -43,7 +42,7 @@ export class ReplicationSet {
     readonly span: Span,
     private checkpointTs: Ts,
     private resolvedTs: Ts,
-    /** R-WAIT-UNDETERMINED: do not promote while some capture may still be stopping. */
+    /** True if a secondary is not promoted while another capture may still be stopping (R-WAIT-UNDETERMINED). */
     private readonly waitUndetermined: boolean,
   ) {}
 
@@ -68,7 +67,7 @@ export class ReplicationSet {
     return maxTs(this.resolvedTs, this.checkpointTs);
   }
 
-  /** Why the changefeed must start over: two captures replicate the span. Null while they do not. */
+  /** The error if two captures replicate the span at once, or null. It restarts the changefeed. */
   get failure(): ChangefeedStateReason | null {
     return this.failureNow;
   }
@@ -81,7 +80,7 @@ export class ReplicationSet {
     return this.roles.keys();
   }
 
-  /** Removing, and nobody has it any more. */
+  /** True if the span is in the state Removing and no capture has it any more. */
   get removed(): boolean {
     return this.stateNow === 'Removing' && this.roles.size === 0;
   }
@@ -111,7 +110,7 @@ export class ReplicationSet {
     else this.stateNow = this.roles.size === 0 ? 'Absent' : 'Removing';
   }
 
-  /** AddTable: only when Absent. */
+  /** Starts to add the span to `capture` (AddTable). Does nothing unless the span is Absent. */
   add(capture: CaptureId): readonly Order[] {
     if (this.stateNow !== 'Absent') return [];
     this.roles.set(capture, 'Secondary');
@@ -119,7 +118,7 @@ export class ReplicationSet {
     return [{ to: capture, action: 'add', secondary: true }];
   }
 
-  /** MoveTable: only when Replicating, and not to where it is. */
+  /** Starts to move the span to `to` (MoveTable). Does nothing unless the span is Replicating and `to` has no role in it. */
   move(to: CaptureId): readonly Order[] {
     if (this.stateNow !== 'Replicating' || this.roles.has(to)) return [];
     this.roles.set(to, 'Secondary');
@@ -127,26 +126,26 @@ export class ReplicationSet {
     return [{ to, action: 'add', secondary: true }];
   }
 
-  /** RemoveTable: only when Replicating. */
+  /** Starts to remove the span (RemoveTable). Does nothing unless the span is Replicating. */
   remove(): readonly Order[] {
     if (this.stateNow !== 'Replicating' || this.primaryNow === null) return [];
     this.stateNow = 'Removing';
     return [{ to: this.primaryNow, action: 'remove', secondary: false }];
   }
 
-  /** The capture is gone: the same as its report of Stopped, without news of its progress. */
+  /** Handles a departed capture as if it had reported Stopped, with no new progress. */
   captureGone(capture: CaptureId): readonly Order[] {
     const { checkpointTs: checkpoint, resolvedTs: resolved } = this;
     return this.onReport(capture, { state: 'Stopped', checkpoint, resolved });
   }
 
-  /** The span of a set that ended is still wanted: it may be added again. */
+  /** Returns a fully removed span to Absent, so that it can be added again. */
   becomeAddable(): readonly Order[] {
     if (this.removed) this.stateNow = 'Absent';
     return [];
   }
 
-  /** Its table is gone. */
+  /** Resets the set to Absent because the span's table no longer exists. */
   giveUp(): readonly Order[] {
     this.stateNow = 'Absent';
     this.primaryNow = null;
@@ -154,7 +153,7 @@ export class ReplicationSet {
     return [];
   }
 
-  /** What one capture says of the span changes its state, and may call for orders. */
+  /** Advances the state machine with a capture's report of the span, and returns the requests to send. */
   onReport(capture: CaptureId, report: Report): readonly Order[] {
     if (!this.roles.has(capture) || this.failureNow !== null) return [];
     switch (this.stateNow) {
@@ -292,7 +291,7 @@ export class ReplicationSet {
     return false;
   }
 
-  /** While somebody may still be stopping, nobody else gets the span: Removing ends when all have stopped. */
+  /** Enters Absent, or Removing while some capture may still be stopping. No other capture gets the span until all have stopped. */
   private becomeAbsent(): void {
     this.stateNow = this.mustWait() ? 'Removing' : 'Absent';
     if (this.stateNow === 'Absent') this.roles.clear();
@@ -303,7 +302,7 @@ export class ReplicationSet {
     if (this.primaryNow === capture) this.primaryNow = null;
   }
 
-  /** Progress never falls: a report may be older than one already seen. */
+  /** Records a report's progress. Progress never decreases, because a report may be older than one already seen. */
   private take(report: Report): void {
     this.checkpointTs = maxTs(this.checkpointTs, report.checkpoint);
     this.resolvedTs = maxTs(this.resolvedTs, report.resolved);

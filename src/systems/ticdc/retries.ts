@@ -7,21 +7,22 @@ import type { ChangefeedStatus } from './keys.ts';
 import type { StoredStatus } from './mirror.ts';
 import { failsChangefeed } from './sinks/errors.ts';
 
-/** The longest wait before a changefeed starts over, in first waits. */
+/** The longest backoff before a changefeed restarts, as a multiple of the first backoff. */
 const BACKOFF_CAP = 60;
 
 /** The errors of a changefeed since it was last normal. */
 interface Errors {
   readonly sinceUs: number;
-  /** Where it stood at the newest error. */
+  /** The changefeed's checkpoint at the newest error. */
   readonly checkpoint: Ts;
   readonly restarts: number;
-  /** The epoch that the newest restart ended, and when the next may begin. */
+  /** The epoch that the newest restart ended. */
   readonly epoch: number;
+  /** The end of the backoff, after which the changefeed may run again. */
   readonly untilUs: number;
 }
 
-/** When a changefeed's checkpoint last moved, or else when its epoch began. */
+/** The time at which a changefeed's checkpoint last advanced, or its epoch began if that was later. */
 interface Move {
   readonly epoch: number;
   readonly checkpoint: Ts;
@@ -34,8 +35,9 @@ export interface Transition {
 }
 
 /**
- * What errors do to the state of a changefeed (tiflow: cdc/owner/feed_state_manager.go). A new owner counts them anew.
- * Restarts are given up 30 minutes after the first error, and warnings 30 minutes after the checkpoint's last move.
+ * Changes a changefeed's state in response to errors (tiflow: cdc/owner/feed_state_manager.go). A new owner starts counting again. A
+ * changefeed fails if it still restarts 30 minutes after the first error, or still has a warning 30 minutes after its checkpoint last
+ * advanced.
  *
  *     normal ──a sink is rebuilt──▶ warning ──the checkpoint moves──▶ normal
  *        │                           │   ▲
@@ -111,7 +113,7 @@ export class Retries {
     );
   }
 
-  /** Each wait is twice the last. */
+  /** Records a restart, and sets a backoff that doubles each time. */
   private restart(
     id: ChangefeedId,
     { checkpoint, epoch }: Pick<ChangefeedStatus, 'checkpoint' | 'epoch'>,

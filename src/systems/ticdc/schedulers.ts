@@ -6,7 +6,7 @@ export interface Placement {
   readonly to: CaptureId;
 }
 
-/** Absent spans, dealt round to the captures. */
+/** Assigns the Absent spans to the captures, round-robin. */
 export function placeAbsent(
   sets: Iterable<ReplicationSet>,
   captures: readonly CaptureId[],
@@ -20,7 +20,7 @@ export function placeAbsent(
   return placements;
 }
 
-/** Spans that leave the captures that are drained, dealt round to the others. */
+/** Returns moves that take spans off draining captures and assign them to the others, round-robin. */
 export function drainMoves(
   sets: Iterable<ReplicationSet>,
   draining: ReadonlySet<CaptureId>,
@@ -36,9 +36,7 @@ export function drainMoves(
   return moves;
 }
 
-/**
- * Moves that leave no capture with more than its share, ⌈spans / captures⌉. None unless every span is Replicating.
- */
+/** Returns moves that leave no capture with more than ⌈spans / captures⌉ spans. Returns none unless every span is Replicating. */
 export function balance(
   sets: readonly ReplicationSet[],
   captures: readonly CaptureId[],
@@ -49,7 +47,7 @@ export function balance(
   for (const { primary } of sets) if (primary !== null) load.set(primary, (load.get(primary) ?? 0) + 1);
   const share = Math.ceil(sets.length / captures.length);
   const placements: Placement[] = [];
-  // From the end, so that the spans that stay are the first ones in key order.
+  // Move spans from the end of the list, so that the first ones in key order stay.
   for (const set of [...sets].reverse()) {
     const { primary } = set;
     if (primary === null) continue;

@@ -6,8 +6,8 @@ import { captureKey, encodeCapture } from './keys.ts';
 type Phase = 'waiting' | 'granting' | 'registering' | 'loading' | 'live' | 'ignored';
 
 /**
- * A capture's claim to exist (docs/protocols/capture-cluster.md#captures-and-their-leases): a lease, kept alive every third of its TTL,
- * and its key under it.
+ * A capture's session in etcd (docs/protocols/capture-cluster.md#captures-and-their-leases): a lease, kept alive every third of its TTL,
+ * and the capture's key under that lease.
  *
  *   waiting ──limiter──> granting ──lease──> registering ──key──> loading ──keys──> live
  *      ^                                                                             │ no answer for a TTL,
@@ -18,11 +18,11 @@ export class Session {
   private limiter: Limiter | null = null;
   private leaseNow = 0;
   private deadlineUs = 0;
-  /** The lease is sure to hold until then, as confirmations are counted from when they were asked for. */
+  /** The time until which the lease is certain to be valid, counted from when the last confirmed keep-alive was sent. */
   private sureUntilUs = 0;
   private askedAtUs = -1;
 
-  /** `resetUs`: it begins anew at most this often. */
+  /** `resetUs` is the interval at which the rate limiter allows new sessions. */
   constructor(private readonly resetUs: number) {}
 
   get live(): boolean {
@@ -37,12 +37,12 @@ export class Session {
     return this.leaseNow;
   }
 
-  /** When that lease ends by this capture's clock; null if it holds another. */
+  /** Returns the end of `lease` on this capture's clock, or null if it is not the session's current lease. */
   endOf(lease: number): number | null {
     return lease === this.leaseNow ? this.deadlineUs : null;
   }
 
-  /** Begins when the limiter lets it; with a timer `ticdc.reset` otherwise. */
+  /** Starts a new session if the rate limiter allows. Otherwise sets a `ticdc.reset` timer to try again. */
   begin(etcd: EtcdClient, context: CaptureContext): void {
     const nowUs = context.ctx.monotonicUs();
     this.phase = 'waiting';
@@ -76,7 +76,7 @@ export class Session {
     this.askAgain(etcd, context);
   }
 
-  /** True the first time: the capture begins to work. */
+  /** Records that etcd's keys are loaded. Returns true the first time, when the capture starts to work. */
   onLoaded(): boolean {
     if (this.phase !== 'loading') return false;
     this.phase = 'live';
@@ -96,27 +96,27 @@ export class Session {
     setTimer(context, keepAliveEveryUs(context), 'ticdc.keep-alive');
   }
 
-  /** The connection is back: a keep-alive may have been lost with the old one. */
+  /** Sends a keep-alive after a reconnect, because one may have been lost with the old connection. */
   onReconnect(etcd: EtcdClient, context: CaptureContext): void {
     if (this.leaseNow !== 0) etcd.keepAlive(this.leaseNow, context);
   }
 
-  /** Nothing confirmed the lease for a whole TTL, or etcd said that it is gone. */
+  /** True if no keep-alive was confirmed for a whole TTL, or etcd reported that the lease is gone. */
   expired(nowUs: number): boolean {
     return this.leaseNow !== 0 && this.phase !== 'ignored' && nowUs >= this.deadlineUs;
   }
 
-  /** It may be over, as far as this capture can tell. */
+  /** True if the lease may have expired, as far as this capture can tell. */
   doubtful(nowUs: number): boolean {
     return this.leaseNow !== 0 && nowUs >= this.sureUntilUs;
   }
 
-  /** R-SUICIDE off: the loss goes unnoticed. */
+  /** Continues as if the session were still valid. Used only without R-SUICIDE. */
   ignoreLoss(): void {
     this.phase = 'ignored';
   }
 
-  /** The step under way, asked again: the first time, and after the connection to etcd broke. */
+  /** Sends the etcd request of the current phase, both the first time and after a reconnect. */
   askAgain(etcd: EtcdClient, context: CaptureContext): void {
     const { capture, process, config } = context.env;
     if (this.phase === 'granting') etcd.grant(config.ticdc.sessionTtlUs, context);

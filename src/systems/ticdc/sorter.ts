@@ -10,8 +10,8 @@ export const R_SORT_GATE = 'R-SORT-GATE';
 export const R_STABLE_TIE = 'R-STABLE-TIE';
 
 /**
- * Orders the rows of one span by (ts, arrival) and lets out those at or below the gate, which is the puller's
- * resolved ts. O(log n) per row.
+ * Orders the rows of one span by (ts, arrival) and releases those at or below the gate, which is the puller's resolved ts. O(log n) per
+ * row.
  *
  *   rows ──> heap by (ts, arrival) ──gate──> rows ≤ gate in order, then the gate itself as a marker
  */
@@ -20,24 +20,24 @@ export class Sorter {
   private arrivals = 0;
   private kept = 0;
   private gate = TS_ZERO;
-  /** Only without R-SORT-GATE: rows that have left, and are still above the gate. The page marks them. */
+  /** Rows that were released while still above the gate, which happens only without R-SORT-GATE. The page marks them. */
   early: readonly CdcRow[] = SHARED_EMPTY_LIST;
 
   get depth(): number {
     return this.heap.size;
   }
 
-  /** Of the rows in it. */
+  /** The total size of the rows in the sorter. */
   get bytes(): number {
     return this.kept;
   }
 
-  /** Rows up to here may leave; {@link TS_ZERO} before the first resolved ts. */
+  /** The ts up to which rows may be released, or {@link TS_ZERO} before the first resolved ts. */
   get gateTs(): Ts {
     return this.gate;
   }
 
-  /** In no order. */
+  /** The rows in the sorter, in no particular order. */
   get rows(): CdcRow[] {
     const rows: CdcRow[] = [];
     this.heap.forEach((row) => rows.push(row));
@@ -47,28 +47,28 @@ export class Sorter {
   push(row: CdcRow, rules: RuleSet): void {
     const arrival = ++this.arrivals;
     this.kept += rowBytes(row);
-    // Unsorted: arrival order, as it was when TiKV-CDC had no sorter (migration#147).
+    // Without R-SORT, rows keep their arrival order, as when TiKV-CDC had no sorter (migration#147).
     const key = ruleOn(rules, R_SORT) ? row.ts : arrival;
-    // Unstable: a heap without the sequence number hands equal keys out in any order (migration#194).
+    // Without R-STABLE-TIE, ties are reversed, which models a heap that returns equal keys in any order (migration#194).
     const tie = ruleOn(rules, R_STABLE_TIE) ? arrival : -arrival;
     this.heap.push(key, tie, row);
   }
 
-  /** The puller's resolved ts; a smaller one changes nothing. */
+  /** Raises the gate to the puller's resolved ts. A lower value is ignored. */
   raiseGate(ts: Ts): void {
     if (ts > this.gate) this.gate = ts;
     if (this.early.length > 0) this.early = this.early.filter((row) => row.ts > this.gate);
   }
 
-  /** The next row that may leave, null when there is none. */
+  /** Returns the next row that may be released, without removing it, or null. */
   peek(rules: RuleSet): CdcRow | null {
     const row = this.heap.peek();
     if (row === null) return null;
-    // Without the gate the whole buffer leaves, also rows that older ones may still follow (migration#154).
+    // Without R-SORT-GATE, every buffered row is released, even if older rows may still arrive (migration#154).
     return row.ts > this.gate && ruleOn(rules, R_SORT_GATE) ? null : row;
   }
 
-  /** Takes it. */
+  /** Removes and returns the next row that may be released, or returns null. */
   next(rules: RuleSet): CdcRow | null {
     const row = this.peek(rules);
     if (row === null) return null;

@@ -1,15 +1,18 @@
 /** A Region as the owner learns of it from PD. */
 export interface WrittenRegion {
-  /** User key; '' for the first of all. */
+  /** The Region's start key as a user key, or '' for the first Region. */
   readonly startKey: string;
-  /** Keys written to it of late. */
+  /** The number of keys recently written to the Region. */
   readonly writtenKeys: number;
 }
 
-/** Spans for each capture: with more of them than captures, they can be dealt out evenly (tiflow: keyspan/reconciler.go). */
+/** The number of spans per capture. Having more spans than captures lets them be distributed evenly (tiflow: keyspan/reconciler.go). */
 const SPANS_PER_CAPTURE = 3;
 
-/** Where to divide so that each span has about as many Regions; nowhere with a single one (tiflow: keyspan/splitter_region_count.go). */
+/**
+ * Returns split keys that give each span about the same number of Regions, or none for a single Region (tiflow:
+ * keyspan/splitter_region_count.go).
+ */
 export function boundsByRegions(regions: readonly WrittenRegion[], captures: number): readonly string[] {
   const spans = Math.min(regions.length, captures * SPANS_PER_CAPTURE);
   const bounds: string[] = [];
@@ -21,8 +24,8 @@ export function boundsByRegions(regions: readonly WrittenRegion[], captures: num
 }
 
 /**
- * Where to divide so that each span is written to about as much. A Region counts for one key more, so that idle ones are divided
- * evenly, too (tiflow: keyspan/splitter_write.go).
+ * Returns split keys that give each span about the same write load. Each Region counts as one extra written key, so that idle Regions are
+ * also divided evenly (tiflow: keyspan/splitter_write.go).
  */
 export function boundsByWrites(regions: readonly WrittenRegion[], captures: number): readonly string[] {
   const weightOf = ({ writtenKeys }: WrittenRegion): number => writtenKeys + 1;

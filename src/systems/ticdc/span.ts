@@ -6,14 +6,14 @@ import type { Table } from '../../model/table-row.ts';
 import type { ChangefeedSpec, Span } from './msg.ts';
 
 /**
- * Divides a changefeed's range (user keys, '' = no bound) into `count` spans at first characters a … z. Fewer
- * come out when the range has fewer letters to cut at. Together they cover the range without hole or overlap.
+ * Divides a changefeed's range (user keys, '' for no bound) into `count` spans, cutting at the letters a … z. It returns fewer if the range
+ * has too few letters. The spans cover the range without gaps or overlaps.
  */
 export function divideRange(startKey: string, endKey: string, count: number): readonly Span[] {
   const letters: string[] = [];
   for (let code = 97; code <= 122; code++) {
     const letter = String.fromCharCode(code);
-    // 'a' itself cuts only below it; an unbounded start counts as just below 'a'.
+    // An unbounded start is treated as 'a', so the first possible cut is at 'b'.
     if (isInside(letter, startKey === '' ? 'a' : startKey, endKey)) letters.push(letter);
   }
   const pieces = Math.max(1, Math.min(count, letters.length + 1));
@@ -25,7 +25,7 @@ export function divideRange(startKey: string, endKey: string, count: number): re
   return bounds.map((start, i) => makeSpan(start, bounds[i + 1] ?? endKey));
 }
 
-/** The spans, divided at these user keys as well. */
+/** Returns the spans, further divided at these user keys. */
 export function divideAt(spans: readonly Span[], keys: readonly string[]): readonly Span[] {
   let divided = spans;
   for (const key of keys)
@@ -36,7 +36,7 @@ export function divideAt(spans: readonly Span[], keys: readonly string[]): reado
   return divided;
 }
 
-/** In the order of the store, where the records of tables come after all raw keys. */
+/** True if `key` is strictly inside the range. Keys are compared in the store's order, where table records follow all raw keys. */
 function isInside(key: string, startKey: string, endKey: string): boolean {
   const at = encodeRawKey(key);
   return (startKey === '' || at > encodeRawKey(startKey)) && (endKey === '' || at < encodeRawKey(endKey));
@@ -46,7 +46,7 @@ export function spanOfTable(table: number): Span {
   return makeSpan(recordKey(table, 0), recordKey(table + 1, 0));
 }
 
-/** What a changefeed has of a table: nothing, one span, or several where it is divided. */
+/** Returns a table's spans within a changefeed's range: none, one, or several if split keys divide the table. */
 export function spansOfTable(
   table: number,
   { startKey, endKey, splitKeys = [] }: Pick<ChangefeedSpec, 'startKey' | 'endKey' | 'splitKeys'>,
@@ -62,12 +62,12 @@ export function spansOfTable(
     .map((span) => ({ ...span, table }));
 }
 
-/** The range has some of the table, before or after the schema change. */
+/** True if the range contains part of the job's table, before or after the schema change. */
 export function carriesJob(range: Pick<Span, 'startKey' | 'endKey'>, { before, after }: DdlJob): boolean {
   return [before, after].some((table) => table !== null && spansOfTable(table.id, range).length > 0);
 }
 
-/** The spans of a changefeed: its range, or where there are `tables` the raw keys that its sink takes and each table by itself. */
+/** Returns a changefeed's spans. With `tables`, each table has its own spans, and raw keys are included only if the sink accepts them. */
 export function spansOf(spec: ChangefeedSpec, tables?: readonly Table[]): readonly Span[] {
   const all = divideAt(divideRange(spec.startKey, spec.endKey, spec.spans), spec.splitKeys ?? []);
   if (tables === undefined) return all;

@@ -3,7 +3,7 @@ import type { ActorContext } from '../../sim/actor.ts';
 import type { EtcdKeyValue, EtcdTap } from '../etcd/msg.ts';
 import { changefeedOfInfo, changefeedOfStatus, decodeInfo, decodeStatus } from './keys.ts';
 
-/** Tells the trace what etcd holds of each changefeed, whoever wrote it: also one who is the owner no more. */
+/** Traces every write of a changefeed's info or status in etcd, including writes by a deposed owner. */
 export class StatusTap implements EtcdTap {
   constructor(private readonly hasTables = false) {}
 

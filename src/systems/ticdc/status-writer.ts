@@ -12,7 +12,7 @@ export const R_OWNER_TXN_GUARD = 'R-OWNER-TXN-GUARD';
 
 export interface StatusWrite {
   readonly status: ChangefeedStatus;
-  /** Why the state changes; null where only progress is saved. */
+  /** The reason for the state change, or null if only progress is saved. */
   readonly reason: ChangefeedStateReason | null;
   /** The changefeed's new configuration, saved in the same transaction. */
   readonly info?: ChangefeedSpec;
@@ -24,7 +24,7 @@ export interface StatusWrite {
  */
 export class StatusWriter {
   private saving = new Set<ChangefeedId>();
-  /** Of the newest write that succeeded. */
+  /** The etcd revision of the newest successful write. */
   private writtenRevision = 0;
 
   constructor(
@@ -36,12 +36,12 @@ export class StatusWriter {
     return this.saving.has(changefeed);
   }
 
-  /** The mirror must have seen our own last write before anything depends on it. */
+  /** True if the mirror has not yet seen this owner's last write. No decision may be based on the mirror until it has. */
   isAheadOf(mirror: Mirror): boolean {
     return mirror.revision < this.writtenRevision;
   }
 
-  /** Does nothing while another write of the changefeed is under way. */
+  /** Saves a changefeed's status. Does nothing while another write for that changefeed is in flight. */
   save(
     { id: changefeed, modRevision }: Pick<StoredStatus, 'id' | 'modRevision'>,
     write: StatusWrite,
@@ -61,7 +61,8 @@ export class StatusWriter {
 
   onAnswer(changefeed: ChangefeedId, answer: EtcdTxnResponse): void {
     this.saving.delete(changefeed);
-    // A refused write has left nothing that the watch could show: its revision may be that of other keys (tiflow: pkg/orchestrator/etcd_worker.go).
+    // Wait only for a successful write. A refused write's revision may belong to other keys, which the watch never reports (tiflow:
+    // pkg/orchestrator/etcd_worker.go).
     if (answer.succeeded) this.writtenRevision = Math.max(this.writtenRevision, answer.revision);
   }
 

@@ -7,7 +7,7 @@ import type { ChangefeedStatus } from './keys.ts';
 import { BEGINNING } from './lifecycle.ts';
 import type { Table } from './table.ts';
 
-/** The capture's row of the page, from its tables. `rowsPerTick`: rows received in each of the last ticks. */
+/** Builds the capture's row for the frame from its tables. `rowsPerTick` has the number of rows received in each recent tick. */
 export function captureRow(
   identity: Pick<CaptureRow, 'process' | 'az' | 'capture' | 'owner' | 'drained'>,
   tables: readonly Table[],
@@ -43,14 +43,16 @@ function spanRow(table: Table): CaptureSpanRow {
   };
 }
 
-/** {@link TS_ZERO} without a table. */
+/** Returns the lowest sorter gate of the tables, or {@link TS_ZERO} if there are none. */
 function smallestGate(tables: readonly Table[]): Ts {
   let min: Ts | null = null;
   for (const { gateTs } of tables) if (min === null || gateTs < min) min = gateTs;
   return min ?? TS_ZERO;
 }
 
-/** A changefeed as the owner sees it. `status` is absent until it is created, and `coordinator` unless it runs. */
+/**
+ * Builds a changefeed's row from the owner's state. `status` is absent until the changefeed is created, and `coordinator` unless it runs.
+ */
 export function changefeedRow(
   id: ChangefeedId,
   status: ChangefeedStatus | undefined,
@@ -78,7 +80,7 @@ function lagUs(ts: Ts, pdNow: Ts): number | null {
   return Math.max(0, physicalMs(pdNow) - physicalMs(ts)) * 1_000;
 }
 
-/** Its captures have given its spans up. */
+/** True if the changefeed exists but does not run, so that no capture has its spans. */
 function standsStill(state: ChangefeedRow['state']): boolean {
   return state !== 'creating' && !isRunning(state);
 }

@@ -3,17 +3,20 @@ import { ruleOn } from '../../model/config.ts';
 import type { ProcessId, StoreId } from '../../model/ids.ts';
 import type { StoreAddress } from '../pd/msg.ts';
 
-/** Where a capture finds the stores that PD has told it of. */
+/** A capture's cache of the store addresses that it got from PD. */
 export class StoreCache {
   private stores = new Map<StoreId, StoreAddress>();
-  /** Streams are kept by address: the store that each was opened to. */
+  /** By address, the store process that the stream to that address was opened for. */
   private streams = new Map<ProcessId, ProcessId>();
 
   learn(stores: readonly StoreAddress[]): void {
     for (const each of stores) this.stores.set(each.store, each);
   }
 
-  /** Whom a subscription asks for; null where PD has not told of the store. Without R-STORE-ID, whoever was at its address first (tiflow#12162). */
+  /**
+   * Returns the process that a subscription to `store` is sent to, or null if the store is unknown. Without R-STORE-ID, it is the first
+   * store that was seen at the same address (tiflow#12162).
+   */
   open(store: StoreId, rules: RuleSet): ProcessId | null {
     const known = this.stores.get(store);
     if (known === undefined) return null;

@@ -20,16 +20,16 @@ export interface Subscription {
   readonly process: ProcessId;
   readonly sinceUs: number;
   initialized: boolean;
-  /** When its resolved ts last rose, or counted for the first time. */
+  /** The time at which the subscription's resolved ts last advanced, or at which it was created or initialized. */
   risenUs: number;
   readonly matcher: Matcher;
-  /** As the store said it; the lock's checkpoint before the first. */
+  /** The last resolved ts as the store sent it. Before the first, the range lock's checkpoint. */
   published: Ts;
-  /** Already lowered by the safe interval; the lock's checkpoint before the first. */
+  /** The last resolved ts minus the safe interval. Before the first, the range lock's checkpoint. */
   resolved: Ts;
 }
 
-/** Why the resolved ts of this Region is no newer, outermost reason first. */
+/** Returns the reasons that hold back this Region's resolved ts, outermost first. */
 export function blameOf(
   { task, process, initialized, sinceUs, risenUs, published, matcher }: Subscription,
   nowUs: number,
@@ -42,7 +42,7 @@ export function blameOf(
     ];
   const region: ResolvedTsHoldReason = ['held.oldest-region', id, process];
   const lock = matcher.oldest();
-  // The store publishes nothing above a lock's start ts; below it, something else holds.
+  // The resolved ts cannot pass a lock's start ts. While it is still below that, the lock is not the cause.
   if (lock === null || lock.startTs > published) return [region];
   return [region, ['held.transaction-lock', lock.startTs, lock.key, nowUs - risenUs]];
 }

@@ -23,34 +23,37 @@ import type { SleptTimer, TxnWriter } from './sinks/tikv/txn-writer.ts';
 
 const LOCK_TTL_MS = 3_000;
 
-/** The row of the point at `ms`. */
+/** Returns the key of the syncpoint row for the physical time `ms`. */
 export function pointKey(changefeed: ChangefeedId, ms: number): string {
   return syncpointKey(hash32(changefeed), ms);
 }
 
-/** Transactions read single keys here, so one more row names the others, as an index of the table would. */
+/**
+ * Returns the key of the row that lists all syncpoints. Transactions here read only single keys, so this row serves as the table's index.
+ */
 export function indexKey(changefeed: ChangefeedId): string {
   return pointKey(changefeed, 0);
 }
 
-/** The moments of the points, ms, the oldest first. */
+/** Parses the index row into the syncpoints' times in ms, oldest first. */
 export function readIndexRow(value: string | null): readonly number[] {
   return value === null ? [] : value.split(',').map(Number);
 }
 
 /**
- * Pairs of timestamps at which the downstream cluster equals upstream (tiflow: cdc/owner/changefeed.go, cdc/syncpointstore):
+ * Writes syncpoints, which are pairs of timestamps at which the upstream and downstream clusters have equal data (tiflow:
+ * cdc/owner/changefeed.go, cdc/syncpointstore):
  *
  *     barrier = the next multiple of the interval ──in heartbeats──▶ tables let nothing later pass
  *     stored checkpoint = barrier ──▶ one transaction downstream: (barrier, its own start ts) ──▶ the next barrier
  *
- * A new owner may write a point again, when later rows are there already: the row that is there stays (R-SYNCPOINT-KEEP).
- * With the alignment `resolved` the barrier follows the stored resolved ts, and stops wherever that stands when a point is due.
+ * A new owner may try to write a syncpoint again after later rows have gone downstream, so the existing row is kept (R-SYNCPOINT-KEEP).
+ * With the alignment `resolved` the barrier follows the stored resolved ts, and stops at its current value when a syncpoint is due.
  */
 export class Syncpoints implements TxnWriter {
   batch = new Batch(0);
   private writing = false;
-  /** With the alignment `resolved`: when the barrier stops (monotonic µs); null once it has. */
+  /** With the alignment `resolved`, the time at which the barrier stops advancing (monotonic µs). Null once it has stopped. */
   private dueUs: number | null = null;
 
   private constructor(
@@ -62,7 +65,7 @@ export class Syncpoints implements TxnWriter {
     readonly tikv: TikvClient,
   ) {}
 
-  /** For a changefeed that has syncpoints. `checkpoint`: where its owner finds it. */
+  /** Creates the writer for a changefeed with syncpoints. `checkpoint` is the changefeed's stored checkpoint. */
   static from(spec: ChangefeedSpec, checkpoint: Ts, { env, ctx }: CaptureContext): Syncpoints {
     const syncpointIntervalUs = must(spec.syncpointIntervalUs, 'interval of syncpoints');
     const everyMs = Math.floor(syncpointIntervalUs / US_PER_MS);
@@ -74,7 +77,7 @@ export class Syncpoints implements TxnWriter {
     return points;
   }
 
-  /** Nothing later goes downstream until this point is written. */
+  /** The ts of the next syncpoint. No later row goes downstream until that syncpoint is written. */
   get barrier(): Ts {
     return this.next;
   }
@@ -87,7 +90,10 @@ export class Syncpoints implements TxnWriter {
     return { reads: [indexKey(this.spec.id)], lockTtlMs: LOCK_TTL_MS, asyncCommit: false, keepAlive: false };
   }
 
-  /** Both as etcd has them: the next owner then knows how far rows may have gone. */
+  /**
+   * Writes a syncpoint once the checkpoint reaches it. Both timestamps are those stored in etcd, so the next owner knows how far rows may
+   * have gone.
+   */
   tick(
     { checkpoint, resolved }: Pick<ChangefeedStatus, 'checkpoint' | 'resolved'>,
     context: CaptureContext,
@@ -105,7 +111,7 @@ export class Syncpoints implements TxnWriter {
     this.begin(host, context);
   }
 
-  /** False when the message is no answer to this. */
+  /** Handles a response from the downstream cluster. Returns false if the message is not for this writer. */
   receive(from: ProcessId, message: Message, context: CaptureContext): boolean {
     return this.tikv.receive(from, message, this.host(context), context.ctx);
   }
@@ -121,12 +127,12 @@ export class Syncpoints implements TxnWriter {
     this.tikv.disconnected(peer, this.host(context), context.ctx);
   }
 
-  /** `INSERT IGNORE`, and the deletion of what is older than the retention. */
+  /** Returns the writes that add the syncpoint, like `INSERT IGNORE`, and delete those older than the retention. */
   writes([index = null]: readonly (string | null)[]): readonly TxnWrite[] {
     const { id, syncpointRetentionUs = Infinity } = this.spec;
     const ms = physicalMs(this.next);
     const known = readIndexRow(index);
-    // A deposed owner may come with a point that the retention has deleted already.
+    // Any later syncpoint also blocks the write, because a deposed owner may retry one that the retention has already deleted.
     if (known.some((other) => other >= ms) && ruleOn(this.rules, 'R-SYNCPOINT-KEEP')) return [];
     const kept = [...new Set([...known, ms])]
       .filter((other) => (ms - other) * US_PER_MS <= syncpointRetentionUs)
@@ -175,7 +181,7 @@ export class Syncpoints implements TxnWriter {
     return copy;
   }
 
-  /** By which its timers come back. */
+  /** The key that routes timers back to this writer. */
   get table(): string {
     return `syncpoint/${this.spec.id}`;
   }

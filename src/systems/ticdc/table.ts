@@ -21,20 +21,20 @@ import type { SpanSink } from './sinks/index.ts';
 import { Sorter } from './sorter.ts';
 import type { SpanWaits } from './waits.ts';
 
-/** Where the changes of a changefeed go, and up to which moment. */
+/** The parts of a changefeed's configuration that a table pipeline needs: its sink, end ts, filter and redo log. */
 export interface Goal {
-  /** A URI. */
+  /** The sink URI. */
   readonly sink: string;
   readonly targetTs: Ts;
   readonly bdrMode?: boolean | undefined;
   readonly filter?: TableFilter;
-  /** The changes go into a redo log first. */
+  /** The settings of the redo log, to which changes are written first. Absent without a redo log. */
   readonly redo?: RedoSpec;
 }
 
-/** What a capture knows of the schema, and what the owner allows. */
+/** The schema history that a capture knows, and the owner's DDL barrier for one table. */
 export interface Schemas {
-  /** It has every job up to `resolved`, so no later row can be mounted yet. */
+  /** The schema history, with every job up to `resolved`. Later rows cannot be mounted yet. */
   readonly catalogue: Catalogue;
   readonly resolved: Ts;
   readonly barrier: Ts;
@@ -63,7 +63,7 @@ export class Table {
   private stateNow: TableState = 'Preparing';
   private kv: KvClient;
   private sorter = new Sorter();
-  /** Rows that the redo log was given, until they may go downstream; null without one. */
+  /** The second sorter, which holds rows that were passed to the redo log until they may go downstream. Null without a redo log. */
   private logged: Sorter | null;
   private sink: SpanSink | null = null;
   /** The puller's published resolved ts: it never falls, though the frontier may. */
@@ -75,7 +75,7 @@ export class Table {
   private schemas = UNCHANGING;
 
   constructor(
-    /** Unique among all pipelines this process ever had. */
+    /** The pipeline's key, which is unique among all pipelines that this process has ever had. */
     readonly key: string,
     readonly changefeed: ChangefeedId,
     readonly span: Span,
@@ -112,7 +112,7 @@ export class Table {
     return this.sorter.depth + (this.logged?.depth ?? 0);
   }
 
-  /** What the sorters hold, for the page. */
+  /** The rows in the sorters, for the page. */
   get sorted(): { readonly rows: readonly CdcRow[]; readonly early: readonly CdcRow[] } {
     return { rows: [...this.sorter.rows, ...(this.logged?.rows ?? [])], early: this.outlet.early };
   }
@@ -133,7 +133,7 @@ export class Table {
     return this.sorter.bytes + (this.logged?.bytes ?? 0);
   }
 
-  /** Rows could leave for the sink. */
+  /** True if some row is ready to be passed to the sink. */
   hasReady({ env }: CaptureContext): boolean {
     return this.stateNow === 'Replicating' && this.outlet.peek(env.rules) !== null;
   }
@@ -156,14 +156,14 @@ export class Table {
     this.schemas = schemas;
   }
 
-  /** Nothing later than `barrier` may go downstream, nor than `durable`: how far the redo log reaches. */
+  /** Sets the two limits on the commit ts of rows that go downstream: the syncpoint `barrier`, and the redo log's `durable` ts. */
   allow(barrier: Ts, durable: Ts, context: CaptureContext): void {
     this.durable = ruleOn(context.env.rules, 'R-REDO-FIRST') ? durable : TS_MAX;
     this.barrier = barrier;
     this.openGate();
   }
 
-  /** After a message of resolved ts: publishes the frontier when it rose. */
+  /** Publishes the frontier as the puller's resolved ts if it has advanced. Called after each resolved-ts message. */
   publish(context: CaptureContext): void {
     const { frontier } = this.kv;
     const resolved = minTs(frontier.min, this.goal.targetTs);
@@ -176,7 +176,7 @@ export class Table {
     if (this.stateNow === 'Preparing' && this.published > this.startTs) this.become('Prepared', context);
   }
 
-  /** Promotion of a prepared table: its rows later than `checkpoint` go downstream from now on. */
+  /** Promotes a prepared table. From now on, its rows after `checkpoint` go downstream. */
   becomeReplicating(checkpoint: Ts, token: number, context: CaptureContext): void {
     this.flushed = maxTs(this.flushed, checkpoint);
     const { changefeed, span } = this;
@@ -185,7 +185,7 @@ export class Table {
     this.become('Replicating', context);
   }
 
-  /** Gives the redo log what is sorted. */
+  /** Passes the sorted rows to the redo log, and keeps them in the second sorter. */
   log(redo: RedoWriter, { env }: CaptureContext): void {
     const { logged, sorter } = this;
     if (logged === null || this.stateNow !== 'Replicating') return;
@@ -200,8 +200,8 @@ export class Table {
   }
 
   /**
-   * Lets sorted rows through to the sink while that has room, each transaction whole, and behind them how far they reach. Returns the bytes
-   * of the largest transaction.
+   * Passes whole transactions from the sorter to the sink while it has room, then marks the ts up to which they are complete. Returns the
+   * size of the largest transaction, in bytes.
    */
   flushSorter(hasRoom: () => boolean, context: CaptureContext): number {
     const { outlet } = this;
@@ -225,7 +225,7 @@ export class Table {
     return largest;
   }
 
-  /** Also of a table that is stopping: an answer that never comes must not be waited for without end. */
+  /** Ticks the sink, even while the table is stopping, so that a request without a response still times out. */
   sinkTick(context: CaptureContext): void {
     this.sink?.tick(context);
     this.advanceCheckpoint(context);
@@ -235,7 +235,7 @@ export class Table {
     this.sink?.timer(due, context);
   }
 
-  /** False when the message is no answer to this table's sink. */
+  /** Passes a response to the sink. Returns false if the message is not for this table's sink. */
   receive(from: ProcessId, message: Message, context: CaptureContext): boolean {
     const mine = this.sink?.receive(from, message, context) ?? false;
     if (mine) this.advanceCheckpoint(context);
@@ -256,14 +256,14 @@ export class Table {
     this.become(this.stateNow === 'Replicating' ? 'Stopping' : 'Stopped', context);
   }
 
-  /** Stopping ends when no write is on the way any more. */
+  /** Moves from Stopping to Stopped once no write is in flight. */
   maybeStopped(context: CaptureContext): void {
     if (this.stateNow !== 'Stopping' || (this.sink?.unanswered ?? 0) > 0) return;
     this.sink = null;
     this.become('Stopped', context);
   }
 
-  /** Ends at once, whatever is on the way: the capture lost its session or the changefeed starts over. */
+  /** Ends the pipeline without waiting for writes in flight, because the capture lost its session or the changefeed restarts or stops. */
   abandon(context: CaptureContext): void {
     if (this.stateNow !== 'Stopping' && this.stateNow !== 'Stopped') this.kv.close(context);
     context.ctx.sometimes('ticdc.span-abandoned-with-writes', this.sinkInFlight > 0);
@@ -272,7 +272,7 @@ export class Table {
     this.become('Absent', context);
   }
 
-  /** Rows received since the last call. */
+  /** Returns the number of rows received since the last call. */
   takeRowsIn(): number {
     const rows = this.rowsIn;
     this.rowsIn = 0;
@@ -328,7 +328,7 @@ export class Table {
     return copy;
   }
 
-  /** The redo log is not held back by a barrier. */
+  /** Raises the sorter's gate. With a redo log, barriers apply only to the second sorter, so that they do not hold back the log. */
   private openGate(): void {
     const mountable = minTs(this.published, this.schemas.resolved);
     this.sorter.raiseGate(this.logged === null ? minTs(mountable, this.allowed) : mountable);
@@ -338,7 +338,7 @@ export class Table {
     return minTs(this.barrier, this.schemas.barrier);
   }
 
-  /** What rows leave for the sink from. */
+  /** The sorter that feeds the sink: the second one if there is a redo log. */
   private get outlet(): Sorter {
     return this.logged ?? this.sorter;
   }
@@ -382,16 +382,16 @@ export class Table {
   }
 }
 
-/** How the changes of a changefeed with a target of its own come. */
+/** Returns the subscription options: loop filtering in BDR mode, or else a dedicated stream unless the target is a TiKV cluster. */
 function wishesOf({ sink, bdrMode }: Goal): Wishes {
   if (bdrMode === true) return { filterLoop: true };
   return writesToTikv(sink) ? {} : { ownStream: true };
 }
 
-/** The default of tidb_source_id. Stores only ask whether there is one, so both clusters may have the same. */
+/** The default of tidb_source_id. Stores only check whether a write has a source id, so both clusters may use the same one. */
 const SOURCE_ID = 1;
 
-/** Without R-BDR-SOURCE a capture that has started anew has lost it (tiflow#10925). */
+/** Returns the source id for writes in BDR mode. Without R-BDR-SOURCE, a restarted capture loses it (tiflow#10925). */
 function sourceOf({ bdrMode }: Goal, { env }: CaptureContext): number | undefined {
   return bdrMode === true && (env.incarnation === 1 || ruleOn(env.rules, 'R-BDR-SOURCE'))
     ? SOURCE_ID

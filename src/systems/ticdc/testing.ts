@@ -3,7 +3,7 @@ import type { ActorContext } from '../../sim/actor.ts';
 import type { CaptureContext } from './capture-context.ts';
 import { IdSource } from './capture-context.ts';
 
-/** What a part of capture A has at hand, under its first identity. Tests only. */
+/** Returns a context for the first incarnation of capture A. For tests only. */
 export function kitOf(ctx: ActorContext, config: SystemConfig, off: readonly string[] = []): CaptureContext {
   return {
     ctx,

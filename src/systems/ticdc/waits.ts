@@ -4,24 +4,25 @@ import type { SimTime } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { TableState } from './msg.ts';
 
-/** What a capture waits for on behalf of one changefeed, at this moment. */
+/** A snapshot of everything that a capture is waiting for on behalf of one changefeed. */
 export interface CaptureWaits {
-  /** Null while it has no session. */
+  /** The capture's id, or null while it has no session. */
   readonly capture: CaptureId | null;
-  /** The members that it talks to. */
+  /** The etcd member that the capture uses. */
   readonly etcd: ProcessId;
+  /** The member of the upstream PD that the capture uses. */
   readonly pd: ProcessId;
   readonly spans: readonly SpanWaits[];
-  /** Of the table of DDL jobs. */
+  /** The ranges of the DDL job table, which wait for a resolved ts. */
   readonly jobs: readonly RangeAwaitingResolvedTs[];
   readonly redo: readonly AwaitedReply[];
-  /** Null unless it is the owner and runs the changefeed. */
+  /** The owner's waits, or null unless this capture is the owner and runs the changefeed. */
   readonly owner: OwnerWaits | null;
 }
 
 export interface SpanWaits {
   readonly span: string;
-  /** When the capture was given the span. */
+  /** The time at which the span was assigned to the capture. */
   readonly since: number;
   readonly state: TableState;
   readonly checkpoint: Ts;
@@ -34,9 +35,9 @@ export interface SpanWaits {
 }
 
 export interface OwnerWaits {
-  /** A new owner does nothing until these have reported. */
+  /** The captures that have not reported yet. A new owner schedules nothing until they have. */
   readonly unreported: readonly CaptureId[];
-  /** `holders`: its primary, or without one all captures that are stopping or preparing it. */
+  /** Each span's checkpoint and holders: its primary or, without one, all captures that are stopping or preparing it. */
   readonly spans: readonly {
     readonly span: string;
     readonly holders: readonly CaptureId[];

@@ -26,7 +26,7 @@ import { DdlSink } from './ddl-sink.ts';
 import type { JobPuller } from './job-puller.ts';
 import { firstRefused } from './renames.ts';
 
-/** What is wrongly kept of a changefeed that starts again, without R-DDL-FORGET. */
+/** The stale DDL state that a restarted changefeed wrongly keeps without R-DDL-FORGET. */
 export interface Leftover {
   readonly tables: readonly Table[];
   readonly job: CommittedDdlJob;
@@ -37,33 +37,33 @@ export interface Leftover {
  *
  *     pulled: a barrier at D ──stored checkpoint = D──▶ sent ──answered──▶ stored barrier > D ──▶ the tables change, rows go on
  *
- * Each step waits for etcd, so that the next owner can tell from the checkpoint and the barrier what is left to do. With a redo log
- * a job counts as known only once it is in a file, and is sent only once the checkpoint of the log is at it: a recovery could not
+ * Each step waits for etcd, so that the next owner can tell from the checkpoint and the barrier what is left to do. With a redo log, a job
+ * counts as known only once it is in a log file. It is sent only once the log's checkpoint has reached it, because a recovery could not
  * write older rows into the changed table.
  */
 export class DdlManager {
   private catalogue: Catalogue | null = null;
-  /** Those that the filter chooses. Null until the jobs up to the checkpoint are known. */
+  /** The tables that pass the changefeed's filter. Null until the jobs up to the checkpoint are known. */
   private tablesNow: readonly Table[] | null = null;
-  /** The jobs up to here are over. */
+  /** All jobs up to this ts are finished. */
   private passedTs: Ts;
-  /** Every job before this is known. */
+  /** All jobs up to this ts are known, and are in the redo log if there is one. */
   private knownTs: Ts;
-  /** Those up to here are among the pending ones, or over. */
+  /** All jobs up to this ts have been taken from the puller, so they are pending or finished. */
   private takenTs: Ts;
-  /** No barrier was stored yet, and none is known beyond the checkpoint. */
+  /** True if no barrier was stored and no jobs have been pulled yet. */
   private unknown: boolean;
   private pending: readonly CommittedDdlJob[] = [];
   private sending: DdlSink | null = null;
   private jobsHeldBy: readonly ResolvedTsHoldReason[] = [];
   private refused: ChangefeedStateReason | null = null;
-  /** Null without a redo log. */
+  /** The writer of DDL jobs to the redo log, or null without a redo log. */
   readonly log: DdlLog | null;
 
   constructor(
     private readonly spec: ChangefeedSpec,
     { checkpoint, barrier }: Position,
-    /** Whether a job at the checkpoint may not have been executed. */
+    /** True if a job at the checkpoint may not have been executed yet, and so must be executed again. */
     repeats: boolean,
     private readonly leftover: Leftover | null,
   ) {
@@ -91,7 +91,10 @@ export class DdlManager {
     return this.tablesNow;
   }
 
-  /** Why it cannot follow the next job. It is known as soon as that job is pulled, long before the checkpoint gets there. */
+  /**
+   * The reason that the changefeed cannot replicate an upcoming job, or null. It is set when the job is pulled, before the checkpoint
+   * reaches it.
+   */
   get refusal(): ChangefeedStateReason | null {
     return this.refused;
   }
@@ -104,28 +107,31 @@ export class DdlManager {
     return this.sending;
   }
 
-  /** What is stored with the checkpoint: no job before it is left to execute. */
+  /** The barrier ts to store with the checkpoint: no earlier job is left to execute. Undefined while it is unknown. */
   get barrier(): Ts | undefined {
     if (this.unknown) return undefined;
     return minTs(this.knownTs, this.pending[this.sending?.done === true ? 1 : 0]?.ts ?? TS_MAX);
   }
 
-  /** The checkpoint goes no further: also a job that was executed holds it, until its tables have spans. */
+  /** The upper limit of the checkpoint. Even an executed job holds it back, until the job's tables have spans. */
   get checkpointMax(): Ts {
     return minTs(this.knownTs, this.pending[0]?.ts ?? TS_MAX);
   }
 
-  /** Every job up to here is known, and in the redo log if there is one. */
+  /** The ts up to which every job is known, and is in the redo log if there is one. */
   get resolvedTs(): Ts {
     return this.knownTs;
   }
 
-  /** Up to here the tables that have spans are all that there are. */
+  /** The ts up to which no pending job creates a table id, so that the current spans cover all tables. */
   get coveredTs(): Ts {
     return minTs(this.knownTs, this.pending.find(createsTableId)?.ts ?? TS_MAX);
   }
 
-  /** `jobs`: of the processor on the same capture, once that runs. `redoCheckpoint`: of the newest meta file. */
+  /**
+   * Takes new jobs, and advances the first pending one. `jobs` is the puller of this capture's processor, or null until that runs.
+   * `redoCheckpoint` is the checkpoint in the redo log's newest meta file.
+   */
   tick(stored: Position, jobs: JobPuller | null, context: CaptureContext, redoCheckpoint = TS_MAX): void {
     if (jobs !== null) this.take(jobs, context);
     this.log?.tick(context);
@@ -134,7 +140,7 @@ export class DdlManager {
     if (job === undefined || minTs(stored.checkpoint, redoCheckpoint) < job.ts) return;
     this.sending ??= DdlSink.send(this.spec.sink ?? DEFAULT_SINK, this.spec.id, job, context);
     this.sending.tick(context);
-    // The steps of one RENAME share their barrier.
+    // The jobs of one RENAME statement share a ts, so only the last waits for the stored barrier to pass it.
     const isLast = this.pending[1]?.ts !== job.ts;
     if (!this.sending.done || (isLast && (stored.barrier ?? job.ts) <= job.ts)) return;
     this.sending = null;
@@ -159,7 +165,7 @@ export class DdlManager {
     };
   }
 
-  /** A job that is over has dropped it, truncated it, or renamed it out of the filter. */
+  /** True if a finished job has dropped the table, truncated it, or renamed it out of the filter. */
   isGone(table: number): boolean {
     const { catalogue, passedTs } = this;
     if (catalogue === null) return false;
@@ -169,7 +175,7 @@ export class DdlManager {
       : !filterAccepts(this.spec.filter, name);
   }
 
-  /** Why the checkpoint goes no further than `checkpointMax`. */
+  /** Returns the reasons that hold the checkpoint at `checkpointMax`. */
   blame(nowUs: number): readonly ResolvedTsHoldReason[] {
     const [job] = this.pending;
     if (job === undefined) return [['held.ddl-jobs', this.knownTs], ...this.jobsHeldBy];

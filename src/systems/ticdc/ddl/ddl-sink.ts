@@ -34,14 +34,14 @@ const REQUEST_BYTES = 64;
 export class DdlSink {
   private request: ServerRequest | null = null;
   private statement: SqlDdl | null = null;
-  /** To the second cluster a job goes as a copy of its row. */
+  /** The sink for a downstream TiKV cluster, which receives the job as a copy of its row in the job table. */
   private copier: SpanSink | null = null;
-  /** What the trace last said of this attempt. */
+  /** The last event traced for the current attempt. */
   private traced: 'ddl.postponed' | 'ddl.sent' | null = null;
   private attempts = 0;
   private retryAtUs = Infinity;
   done = false;
-  /** The newest error, until the target has the change. */
+  /** The newest error. It is cleared once the target has the change. */
   private warning: SinkError | null = null;
 
   private constructor(
@@ -57,23 +57,23 @@ export class DdlSink {
     return sink;
   }
 
-  /** By which the timers of this attempt come back. */
+  /** The key that routes the timers of the current attempt back to this sink. */
   get table(): string {
     return `ddl/${this.changefeed}/${this.job.version}/${this.attempts}`;
   }
 
-  /** Why the changefeed is in the state `warning`; null if not for this, or if the error is over and the database at work. */
+  /** The error that puts the changefeed in the state `warning`. Null if there is none, or if the database is busy with a new attempt. */
   get reason(): ChangefeedStateReason | null {
     if (this.statement?.isBusy === true) return null;
     return this.warning && ['feed.ddl-failed', ...ddlVerbAndTable(this.job), this.warning];
   }
 
-  /** Null while it is held back, or waits to be sent again. */
+  /** Returns the time since the job was first sent, or null while it is postponed or waits for a retry. */
   runningUs(nowUs: number): number | null {
     return this.traced === 'ddl.sent' && this.lastError === null ? nowUs - this.sentAtUs : null;
   }
 
-  /** Why it is not done. */
+  /** Returns the reason that the job is not done yet. */
   blame(nowUs: number): ResolvedTsHoldReason {
     const name = ddlVerbAndTable(this.job);
     if (this.traced === 'ddl.postponed') return ['held.ddl-index', ...name, nowUs - this.sentAtUs];
@@ -104,7 +104,7 @@ export class DdlSink {
       : [{ on: 'target', server: server.id, error: this.warning, retryAt: this.retryAtUs }];
   }
 
-  /** What the last try came to, until the next one begins. */
+  /** The error of the last try while a retry is pending, or else null. */
   private get lastError(): SinkError | null {
     const [first] = this.awaited;
     if (first?.on !== 'target' || first.retryAt === null) return null;
@@ -120,7 +120,7 @@ export class DdlSink {
     this.follow(context);
   }
 
-  /** False when the message is no answer to this. */
+  /** Handles a response from the target. Returns false if the message is not for this sink. */
   receive(from: ProcessId, message: Message, context: CaptureContext): boolean {
     if (this.done) return false;
     if (this.request?.takes(from, message) === true) this.finish(true, context);
@@ -195,7 +195,9 @@ export class DdlSink {
     this.request.send(message, context);
   }
 
-  /** Canal-JSON tells partition 0 alone, so readers of the others can meet a new column first. */
+  /**
+   * Sends the job to Kafka. Canal-JSON sends it only to partition 0, so consumers of other partitions can see a new column before its DDL.
+   */
   private produce(target: QueueTarget, id: number, context: CaptureContext): void {
     const { changefeed, job } = this;
     const { topic, partitions, partitionsGiven, protocol, extension } = target;
@@ -216,7 +218,7 @@ export class DdlSink {
     this.ask(target.server, message, context);
   }
 
-  /** Acts on what the statement or the copy has come to. */
+  /** Fails, finishes or traces the job, according to the state of the SQL statement or the row copy. */
   private follow(context: CaptureContext): void {
     const { statement } = this;
     const failure = (statement ?? this.copier)?.failure ?? null;
@@ -244,7 +246,7 @@ export class DdlSink {
     context.ctx.trace({ kind: 'ddl.failed', ...changefeedDdlFields(this.changefeed, this.job), error });
   }
 
-  /** For targets that do not say so themselves. */
+  /** Traces `ddl.applied` and finishes the job, for targets that do not trace that themselves. */
   private arrived(process: ProcessId, context: CaptureContext): void {
     context.ctx.trace({
       kind: 'ddl.applied',

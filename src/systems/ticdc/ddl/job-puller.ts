@@ -11,7 +11,7 @@ import { Sorter } from '../sorter.ts';
 import { spanOfTable } from '../span.ts';
 
 /**
- * Learns the schema changes of one changefeed on one capture, by subscribing the job table like any other (tiflow:
+ * Learns the schema changes of one changefeed on one capture, by subscribing to the job table like any other (tiflow:
  * cdc/puller/ddl_puller.go). It reads the table from its beginning, where TiCDC starts from a snapshot of the schema.
  */
 export class JobPuller {
@@ -19,12 +19,12 @@ export class JobPuller {
   private sorter = new Sorter();
 
   constructor(
-    /** Events and timers come back under it. */
+    /** The key that routes events and timers to this puller. */
     readonly key: string,
     private readonly changefeed: ChangefeedId,
     private known: Catalogue,
   ) {
-    // With a stream of its own: rows that wait for a slow sink must not hold up the job that would let them go.
+    // Jobs use a separate stream, so that rows blocked by a slow sink cannot delay the job that would release them.
     this.kv = new KvClient(key, ddlSubscriptionIdOf(changefeed), spanOfTable(DDL_JOB_TABLE_ID), 1 as Ts, {
       ownStream: true,
     });
@@ -34,7 +34,7 @@ export class JobPuller {
     return this.kv;
   }
 
-  /** It has every job up to `resolved`. */
+  /** The schema history, with every job up to `resolved`. */
   get catalogue(): Catalogue {
     return this.known;
   }
@@ -57,7 +57,8 @@ export class JobPuller {
     for (let row = this.sorter.next(rules); row !== null; row = this.sorter.next(rules)) {
       if (row.value === null) continue;
       const job = decodeJob(row.value);
-      // Taken for a repeat, though jobs of different tables commit in any order (tiflow#11714).
+      // Without R-DDL-BY-TS, a lower schema version is skipped as a duplicate, although jobs of different tables commit in any order
+      // (tiflow#11714).
       if (!ruleOn(rules, 'R-DDL-BY-TS') && this.known.jobs.some(({ version }) => version > job.version))
         continue;
       this.known = withCommittedJob(this.known, job, row.ts);

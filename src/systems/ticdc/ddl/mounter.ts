@@ -14,9 +14,9 @@ import type { CdcRow } from '../../tikv/msg.ts';
 export type MountedRow = CdcRow & { readonly table?: Table };
 
 /**
- * Between sorter and sink, each row gets the schema of its commit ts − 1 (tiflow: cdc/entry/mounter.go). A row whose commit ts is that of
- * a job therefore comes before it. Null for a row that was committed to a table after its end: no reader upstream sees it either.
- * Null too where the filter does not choose the name that the table had then: its span outlives a rename by a moment.
+ * Attaches to a row the schema as of its commit ts − 1 (tiflow: cdc/entry/mounter.go), so a row with the same commit ts as a job precedes
+ * it. Returns null for a row committed after its table was dropped or truncated, which no upstream reader sees either. Also returns null if
+ * the filter excludes the table's name at that time, because a span briefly outlives a rename.
  */
 export function mount(
   row: CdcRow,

@@ -17,14 +17,14 @@ import { DRIFT_US } from '../sinks/sql/index.ts';
 
 const REQUEST_BYTES = 64;
 const ASK_EVERY_US = 5 * US_PER_S;
-/** TiDB goes on building an index when its client stops waiting. */
+/** The time to wait for ADD INDEX. TiDB keeps building the index after its client stops waiting. */
 const INDEX_WAIT_US = 10 * US_PER_S;
-/** These may rewrite a table, so they have no timeout (isReorgOrPartitionDDL). */
+/** The DDL operations that may rewrite a table, and therefore have no timeout (isReorgOrPartitionDDL). */
 const REORGANIZING: readonly DdlOp[] = ['addIndex', 'addColumn', 'dropColumn'];
 
 /**
- * Executes one schema change in an SQL database, in up to twenty tries (tiflow: cdc/sink/ddlsink/mysql/). Behind an index that TiDB is
- * building, the statement would time out and be queued again with each try, so it is held back until no index of its table is left.
+ * Executes one schema change in an SQL database, in up to twenty tries (tiflow: cdc/sink/ddlsink/mysql/). While TiDB builds an index on the
+ * table, each try would time out and queue the statement again, so it is postponed until no index is being built.
  *
  *     asking ──no index──▶ sent ──▶ done
  *       ▲ │
@@ -34,7 +34,7 @@ export class SqlDdl {
   stage: 'asking' | 'postponed' | 'sent' | 'done' = 'asking';
   failure: SinkError | null = null;
   private request: ServerRequest | null = null;
-  /** When it last sent something. */
+  /** The time at which the last request was sent. */
   private atUs = 0;
 
   constructor(
@@ -56,7 +56,7 @@ export class SqlDdl {
     this.send(question, true, context);
   }
 
-  /** The database is at work on this change or on an index before it, which may take any time. */
+  /** True if the database is working on a table rewrite, either this change or an earlier index, which can take any amount of time. */
   get isBusy(): boolean {
     if (this.stage === 'postponed') return true;
     return (
@@ -64,7 +64,7 @@ export class SqlDdl {
     );
   }
 
-  /** The statement is an index that TiDB has had for long enough to be left alone with it. */
+  /** True if the statement adds an index and TiDB has had it for long enough, so that it can finish asynchronously. */
   runsByItself(nowUs: number): boolean {
     const isIndex = this.target.tidb && this.stage === 'sent' && this.job.op === 'addIndex';
     return isIndex && nowUs >= (this.request?.connectedAtUs ?? Infinity) + INDEX_WAIT_US;
@@ -80,7 +80,7 @@ export class SqlDdl {
     if (isIdle && context.ctx.monotonicUs() >= this.atUs + ASK_EVERY_US) this.begin(context);
   }
 
-  /** False when the message is no answer to this. */
+  /** Handles a response from the database. Returns false if the message is not for this statement. */
   receive(from: ProcessId, message: Message, context: CaptureContext): boolean {
     if (this.request?.takes(from, message) !== true) return false;
     const { error, tidb, building } = message as ExecuteTxnResponse;

@@ -6,7 +6,7 @@ import { requestNumber } from '../capture-context.ts';
 import type { CaptureContext } from '../capture-context.ts';
 import { REQUEST_BYTES, storeRequest } from './store.ts';
 
-/** A file that was on its way at the removal lands after the first listing, so the folder is listed again after this time. */
+/** The delay before the folder is listed again. A file that was in flight at the removal can arrive after the first listing. */
 const LIST_AGAIN_US = 1_000_000;
 
 /**
@@ -14,9 +14,9 @@ const LIST_AGAIN_US = 1_000_000;
  * log that is half deleted cannot be applied.
  */
 export class LogCleanup {
-  /** The folder was listed and found empty. */
+  /** True once a repeated listing has found the folder empty. */
   done = false;
-  /** Still to be deleted, the first of them now. */
+  /** The files that are still to be deleted. The first is being deleted now. */
   private paths: readonly string[] = [];
   private listAtUs = 0;
   private request = storeRequest();
@@ -35,7 +35,7 @@ export class LogCleanup {
     this.request.send(request, context);
   }
 
-  /** False when the message is no answer to this cleanup. */
+  /** Handles a response from the object store. Returns false if the message is not for this cleanup. */
   receive(from: ProcessId, message: Message, context: CaptureContext): boolean {
     if (!this.request.takes(from, message)) return false;
     if (this.paths.length > 0) this.paths = this.paths.slice(1);

@@ -13,19 +13,19 @@ import { REQUEST_BYTES, storeRequest } from './store.ts';
 
 /** Writes the schema changes that the owner pulls into the redo log, in their order (tiflow: cdc/owner/ddl_manager.go). */
 export class DdlLog {
-  /** The first is on its way. */
+  /** The jobs that are still to be written. The first is being written now. */
   private jobs: readonly CommittedDdlJob[] = [];
   private request = storeRequest();
 
   constructor(private readonly changefeed: ChangefeedId) {}
 
-  /** Each job up to here that was added is in a file. */
+  /** The ts up to which every added job is in a log file. */
   get durable(): Ts {
     const [job] = this.jobs;
     return job === undefined ? TS_MAX : ((job.ts - 1) as Ts);
   }
 
-  /** The store's error, if it refuses a file: the changefeed starts over. */
+  /** The error with which the object store refused a file, or null. It restarts the changefeed. */
   get failure(): SinkError | null {
     return this.request.refusal;
   }
@@ -38,7 +38,7 @@ export class DdlLog {
     return this.request.awaited;
   }
 
-  /** Like the meta file, it is tried until the captures end the changefeed. */
+  /** Writes the next job. As with the meta file, an unanswered write is retried until the captures end the changefeed. */
   tick(context: CaptureContext): void {
     const [job] = this.jobs;
     if (job === undefined || this.failure !== null || (this.request.tick(context) && this.request.pending))
@@ -54,7 +54,7 @@ export class DdlLog {
     this.request.send(put, context);
   }
 
-  /** False when the message is no answer to this log. */
+  /** Handles a response from the object store. Returns false if the message is not for this log. */
   receive(from: ProcessId, message: Message, context: CaptureContext): boolean {
     if (!this.request.takes(from, message)) return false;
     this.jobs = this.jobs.slice(1);

@@ -22,7 +22,7 @@ import { requestNumber } from '../capture-context.ts';
 import type { CaptureContext } from '../capture-context.ts';
 import { REQUEST_BYTES, storeRequest } from './store.ts';
 
-/** TiCDC: DefaultGCIntervalInMs. */
+/** The interval between searches for obsolete log files (TiCDC: DefaultGCIntervalInMs). */
 const COLLECT_EVERY_US = 5_000_000;
 
 type Job =
@@ -31,20 +31,20 @@ type Job =
   | { readonly do: 'put'; readonly path: string; readonly meta: RedoMeta };
 
 /**
- * The owner's part of a redo log: how far it reaches, in a file of its own, and which files nobody needs any more (tiflow:
- * cdc/redo/meta_manager.go). A new owner first reads what former ones have left.
+ * The owner's part of a redo log. It writes the log's checkpoint and resolved ts to a meta file, and deletes obsolete files (tiflow:
+ * cdc/redo/meta_manager.go). A new owner first reads the meta files of earlier owners.
  *
  *     list, read ──▶ put the next meta file ──▶ durable ──in heartbeats──▶ captures let rows go downstream up to there
  *                            ▲      └──▶ delete the one before
  *                            └──────────── every metaFlushUs
  */
 export class MetaLog {
-  /** What the newest file of this owner says; null until it has written one. */
+  /** The contents of this owner's newest meta file, or null until it has written one. */
   private written: RedoMeta | null = null;
   private wanted: RedoMeta;
-  /** Meta files of former owners that are not read yet; null: it is not known which there are. */
+  /** The meta files of earlier owners that are still to be read, or null until they are listed. */
   private unread: readonly string[] | null = null;
-  /** Files that are superseded as soon as this owner has written its own. */
+  /** The files to delete, which this owner does only after it has written its own meta file. */
   private obsolete: readonly string[] = [];
   private newest = '';
   private job: Job | null = null;
@@ -60,17 +60,17 @@ export class MetaLog {
     this.wanted = { checkpointTs: start, resolvedTs: start };
   }
 
-  /** Nothing later may go downstream; null until this owner knows. */
+  /** The resolved ts in this owner's newest meta file, or null before the first. No later row may go downstream. */
   get durable(): Ts | null {
     return this.written === null ? null : this.written.resolvedTs;
   }
 
-  /** A recovery applies nothing earlier. */
+  /** The checkpoint in this owner's newest meta file. A recovery applies no earlier rows. */
   get checkpoint(): Ts {
     return this.written?.checkpointTs ?? TS_ZERO;
   }
 
-  /** The store's error, if it refuses a file: the changefeed starts over. */
+  /** The error with which the object store refused a file, or null. It restarts the changefeed. */
   get failure(): SinkError | null {
     return this.request.refusal;
   }
@@ -79,11 +79,14 @@ export class MetaLog {
     return this.request.awaited;
   }
 
-  /** `resolved`: every span has its rows up to there in files. */
+  /**
+   * Updates the values for the next meta file, and starts the next request. `resolved` is the ts up to which all spans' rows are in log
+   * files.
+   */
   tick(checkpoint: Ts, resolved: Ts, context: CaptureContext): void {
     this.wanted = mergeMeta(this.wanted, { checkpointTs: checkpoint, resolvedTs: resolved });
     if (!ruleOn(context.env.rules, 'R-REDO-MONOTONE')) this.wanted = { ...this.wanted, resolvedTs: resolved };
-    // The captures end the changefeed when the store is away for too long. Until then the owner goes on asking.
+    // The owner keeps retrying. If the object store is unreachable for too long, the captures end the changefeed.
     if (!this.request.tick(context) && this.failure === null)
       this.begin(must(this.job, 'job under way'), context);
     this.next(context);
@@ -176,7 +179,7 @@ export class MetaLog {
         return;
       case 'read':
         ctx.sometimes('redo.meta-of-former-owner-read');
-        // Its owner still lives and has written a newer one meanwhile: look again.
+        // The file is gone because its owner is still alive and has replaced it, so list the folder again.
         if (body === null) this.unread = null;
         else {
           this.wanted = mergeMeta(this.wanted, readMeta(body));

@@ -19,7 +19,7 @@ function row(ts: number, value = 'x'): CdcRow {
   return { key: `t1_r${ts}`, value, ts: ts as Ts, startTs: (ts - 1) as Ts };
 }
 
-/** One who asks the store, and the store's answers by hand. */
+/** Drives a client of the object store, with responses that the test supplies. */
 class Bench {
   readonly ctx = new FakeContext('capture-a');
   readonly context = kitOf(this.ctx, CONFIG);
@@ -95,7 +95,7 @@ describe('the meta file of a redo log', () => {
       'redo/cf-1/b_meta_2.meta',
     ]);
     bench.answer(log, metaText({ checkpointTs: 9 as Ts, resolvedTs: 20 as Ts }));
-    // Its writer lives, and has replaced it.
+    // The file's writer is still alive, and has replaced it.
     bench.answer(log, null);
     expect(log.durable).toBeNull();
     bench.answer(log, null, ['redo/cf-1/a_meta_1.meta']);

@@ -15,30 +15,31 @@ import type { MountedRow } from '../ddl/mounter.ts';
 import { rowBytes } from '../row-bytes.ts';
 import { REQUEST_BYTES, storeRequest } from './store.ts';
 
-/** Without R-REDO-PATIENCE. */
+/** The number of tries for each log file without R-REDO-PATIENCE. */
 const IMPATIENT_TRIES = 3;
 
-/** Rows on their way into one file. */
+/** The rows of one log file. */
 type Part = readonly RedoRow[];
 
 /**
- * What one capture adds to the redo log of a changefeed (tiflow: cdc/redo/manager.go):
+ * Writes one capture's rows to the redo log of a changefeed (tiflow: cdc/redo/manager.go):
  *
  *     sorted rows of all its spans ──every flushUs──▶ files ──all there──▶ each span is durable up to where it was when the flush began
  */
 export class RedoWriter {
   private rows: RedoRow[] = [];
   private kept = 0;
-  /** Of the flush under way. */
+  /** The files that the current flush still has to write. */
   private parts: readonly Part[] = [];
   private covers: ReadonlyMap<string, Ts> | null = null;
   private coversBytes = 0;
-  /** By table pipeline: how far its rows came here, and how far they are in files. */
+  /** By table pipeline, the ts up to which all rows have been added. */
   private reachedTs = new Map<string, Ts>();
+  /** By table pipeline, the ts up to which all rows are in log files. */
   private durableTs = new Map<string, Ts>();
   private flushedAtUs = -1;
   private request = storeRequest();
-  /** The store refused a file, or was away for too long: the changefeed starts over. */
+  /** The error if the object store refused a file or was unreachable for too long, or null. It restarts the changefeed. */
   failure: SinkError | null = null;
 
   constructor(
@@ -46,12 +47,12 @@ export class RedoWriter {
     private readonly spec: RedoSpec,
   ) {}
 
-  /** Of the rows that are not in a file yet. */
+  /** The size of the rows that are not in a log file yet. */
   get bytes(): number {
     return this.kept;
   }
 
-  /** Raw writes have no transaction that could be applied again: the log is one of tables. */
+  /** Buffers a table row. Raw KV writes are skipped, because the redo log can only replay transactions. */
   add(row: MountedRow): void {
     const { startTs, ts: commitTs, key, value, table } = row;
     if (startTs === undefined) return;
@@ -61,7 +62,7 @@ export class RedoWriter {
     this.kept += rowBytes(row);
   }
 
-  /** All rows of the table up to `ts` were added. */
+  /** Records that all of the table's rows up to `ts` have been added. */
   reached(table: string, ts: Ts): void {
     this.reachedTs.set(table, ts);
   }
@@ -92,7 +93,7 @@ export class RedoWriter {
     this.next(context);
   }
 
-  /** False when the message is no answer to this writer. */
+  /** Handles a response from the object store. Returns false if the message is not for this writer. */
   receive(from: ProcessId, message: Message, context: CaptureContext): boolean {
     if (!this.request.takes(from, message)) return false;
     this.parts = this.parts.slice(1);
@@ -120,7 +121,7 @@ export class RedoWriter {
     return copy;
   }
 
-  /** Files that are no larger than they may be, but for a single row that is. */
+  /** Divides rows into files of at most `fileBytesMax`. A larger row gets a file of its own. */
   private divide(rows: readonly RedoRow[]): readonly Part[] {
     const parts: RedoRow[][] = [];
     let bytes = 0;
@@ -161,7 +162,7 @@ export class RedoWriter {
   }
 
   private onFlushed(): void {
-    // A table that has gone meanwhile is nobody's any more.
+    // Skip tables that were removed during the flush.
     for (const [table, ts] of this.covers ?? []) if (this.reachedTs.has(table)) this.durableTs.set(table, ts);
     this.covers = null;
     this.kept -= this.coversBytes;

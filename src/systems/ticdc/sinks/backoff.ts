@@ -7,10 +7,10 @@ export interface Backoff {
   readonly capMs: number;
 }
 
-/** tiflow: pkg/sink/mysql/config.go (BackoffBaseDelay, BackoffMaxDelay) */
+/** The backoff between tries of a database request (tiflow: pkg/sink/mysql/config.go, BackoffBaseDelay and BackoffMaxDelay). */
 export const DATABASE_BACKOFF: Backoff = { baseMs: 500, capMs: 60_000 };
 
-/** A random wait, from a range that doubles with each failed try (tiflow: pkg/retry/retry_with_opt.go, getBackoffInMs). */
+/** Returns a random wait, from a range that doubles with each failed try (tiflow: pkg/retry/retry_with_opt.go, getBackoffInMs). */
 export function backoffUs({ baseMs, capMs }: Backoff, failedTries: number, rng: Rng): number {
   let doubledMs = baseMs;
   for (let i = 0; i < failedTries && doubledMs < capMs; i++) doubledMs *= 2;

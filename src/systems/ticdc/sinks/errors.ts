@@ -5,10 +5,13 @@ import type { SqlError } from '../../sql-server/msg.ts';
 
 export type ServerError = SqlError | TargetError<'broker' | 'object-store'>;
 
-/** What is sent to a database. */
+/** The kind of statement that is sent to a database. */
 export type Statement = 'dml' | 'ddl';
 
-/** tiflow: cdc/sink/dmlsink/txn/mysql/mysql.go (isRetryableDMLError), pkg/errorutil/util.go (IsRetryableDDLError) */
+/**
+ * The errors that are not retried, by kind of statement (tiflow: cdc/sink/dmlsink/txn/mysql/mysql.go, isRetryableDMLError;
+ * pkg/errorutil/util.go, IsRetryableDDLError).
+ */
 const NOT_RETRIED: Readonly<Record<Statement, readonly ServerError[]>> = {
   dml: ['1049 (unknown database)', '1146 (no such table)', 'ErrMySQLDuplicateEntry'],
   ddl: [
@@ -20,16 +23,16 @@ const NOT_RETRIED: Readonly<Record<Statement, readonly ServerError[]>> = {
   ],
 };
 
-/** What a rebuilt Kafka sink finds after NOT_ENOUGH_REPLICAS (tiflow: pkg/sink/kafka/options.go, validateMinInsyncReplicas). */
+/** The error that a rebuilt Kafka sink reports after NOT_ENOUGH_REPLICAS (tiflow: pkg/sink/kafka/options.go, validateMinInsyncReplicas). */
 export const INVALID_KAFKA_CONFIG = 'ErrKafkaInvalidConfig';
 
-/** Whether the same request is sent again. Kafka's producer repeats none, and the client of S3 only those that were throttled. */
+/** True if a request is retried after this error. The Kafka producer retries no error, and the S3 client only throttling. */
 export function isRetried(error: ServerError, statement: Statement | undefined): boolean {
   if (statement === undefined) return error === '503 SlowDown';
   return !NOT_RETRIED[statement].includes(error) && !(statement === 'ddl' && isIgnorable(error as SqlError));
 }
 
-/** No restart can help, so the changefeed fails at once (tiflow: pkg/errors/helper.go, ShouldFailChangefeed). */
+/** True if no restart can fix the error, so that the changefeed fails at once (tiflow: pkg/errors/helper.go, ShouldFailChangefeed). */
 export function failsChangefeed([, name]: SinkError): boolean {
   return name === INVALID_KAFKA_CONFIG;
 }

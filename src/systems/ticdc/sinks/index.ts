@@ -12,14 +12,14 @@ import { TikvSink } from './tikv/index.ts';
 
 export type { SpanScope, SpanSink } from './span-sink.ts';
 
-/** The writer of one span, as the URI of its changefeed demands. `startTs`: rows at or below are there already. */
+/** Creates the sink of one span from its changefeed's URI. Rows at or below `startTs` are already at the target. */
 export function makeSink(uri: string, scope: SpanScope, startTs: Ts, context: CaptureContext): SpanSink {
   const spec = parseSinkUri(uri);
   assert(spec.ok, `sink for ${uri}`);
   return sinkFor(spec.value, scope, startTs, context);
 }
 
-/** One folder, and one line here, for each kind of target. */
+/** Creates the sink for a parsed URI. Each kind of target has its own folder and one case here. */
 function sinkFor(target: SinkSpec, scope: SpanScope, startTs: Ts, context: CaptureContext): SpanSink {
   switch (target.kind) {
     case 'tikv':

@@ -11,23 +11,23 @@ import { isRetried } from './errors.ts';
 import type { ServerError, Statement } from './errors.ts';
 import { rollBack } from './sql/transaction.ts';
 
-/** How long a server may be away before the changefeed is told. */
+/** The retry policy of requests to a server. When it is exhausted, the error is reported to the changefeed. */
 export interface Patience {
   readonly tries: LimitId | number;
   readonly backoff: Backoff;
   readonly timeoutUs: number;
-  /** For a database. Each try has a connection of its own, so the answer to an earlier one is lost. */
+  /** The kind of statement, set only for a database. Each try then has its own connection, so responses to earlier tries are lost. */
   readonly statement?: Statement;
 }
 
-/** sarama: Producer.Retry, as TiCDC sets it. */
+/** The retry policy of the Kafka producer (sarama: Producer.Retry, as TiCDC sets it). It is the default. */
 const PRODUCER: Patience = {
   tries: 'sink.tries',
   backoff: { baseMs: 100, capMs: 100 },
   timeoutUs: 10_000_000,
 };
 
-/** From 5 to 30 s on production timers, before a sink that failed is built anew (tiflow: pkg/retry/error_retry.go). */
+/** Returns a random delay before a failed sink is rebuilt: 5 to 30 s with production timers (tiflow: pkg/retry/error_retry.go). */
 export function rebuildWaitUs({ ctx, env }: CaptureContext): number {
   return Math.ceil(env.config.ticdc.changefeedBackoffUs / 10) * (5 + ctx.rng('sink-rebuild').below(25));
 }
@@ -35,7 +35,9 @@ export function rebuildWaitUs({ ctx, env }: CaptureContext): number {
 type Numbered = Message & { readonly id: number };
 type Reply = Message & { readonly id?: number; readonly error?: ServerError | null };
 
-/** Messages with one id. Each is sent once the one before has succeeded, and every try begins with the first. */
+/**
+ * The messages of one request, which share an id. Each is sent after the previous one has succeeded, and every try starts with the first.
+ */
 type Steps = readonly [Numbered, ...Numbered[]];
 
 interface Asked {
@@ -46,16 +48,16 @@ interface Asked {
   readonly id: number | null;
   readonly tries: number;
   readonly triesMax: number;
-  /** When it was sent; when it may be sent again, once it is broken. */
+  /** The time at which the current step was sent or, once the try is `broken`, at which the next try may start. */
   readonly atUs: number;
-  /** This try is over: its connection broke, it timed out, or the server refused it. */
+  /** True if this try has ended: its connection broke, it timed out, or the server refused it. */
   readonly broken: boolean;
   readonly error?: ServerError;
-  /** What the server answered to the try before. */
+  /** The server's error for the previous try. */
   readonly formerError?: ServerError | undefined;
 }
 
-/** One request at a time to the server of a sink. It is sent again after some errors, and when nobody answers, so it may be carried out twice. */
+/** Sends one request at a time to a sink's server. It retries after a timeout and after some errors, so a request may take effect twice. */
 export class ServerRequest {
   private asked: Asked | null = null;
 
@@ -68,7 +70,7 @@ export class ServerRequest {
     return this.asked !== null;
   }
 
-  /** What was asked may still take effect. */
+  /** True if the request has had no response yet, so that it may still take effect. */
   get unanswered(): boolean {
     return this.asked !== null && this.asked.error === undefined;
   }
@@ -78,19 +80,19 @@ export class ServerRequest {
     return this.unanswered ? this.asked?.steps[this.asked.step] : undefined;
   }
 
-  /** The server's error, if no try is to follow it. */
+  /** The server's error if it will not be retried, or else null. */
   get refusal(): SinkError | null {
     const { error, tries, triesMax } = this.asked ?? {};
     if (error === undefined) return null;
     return tries === triesMax || !isRetried(error, this.patience.statement) ? ['sink.error', error] : null;
   }
 
-  /** What the last try came to, once `tick` has given up. */
+  /** The error of the last try. Read it after `tick` has returned false. */
   get failure(): SinkError {
     return this.refusal ?? ['sink.no-answer'];
   }
 
-  /** Since when the newest try has been on its way, or at the server; null if it is over. */
+  /** The time at which the current step was sent, or null if the try has ended. */
   get connectedAtUs(): number | null {
     return this.unanswered && this.asked?.broken === false ? this.asked.atUs : null;
   }
@@ -113,7 +115,7 @@ export class ServerRequest {
     this.sendSteps([message], context);
   }
 
-  /** The caller must offer each message that it receives to `proceeds`, and then to `takes`. */
+  /** Starts a request of several steps. The caller must pass each message that it receives to `proceeds`, and then to `takes`. */
   sendSteps(steps: Steps, { ctx }: CaptureContext): void {
     const [message] = steps;
     const { tries } = this.patience;
@@ -130,7 +132,7 @@ export class ServerRequest {
     ctx.send(this.server, message);
   }
 
-  /** Whether the message is the success of a step before the last. If so, the next one is sent, unless this try is over. */
+  /** True if the message reports the success of a step other than the last. The next step is then sent, unless this try has ended. */
   proceeds(from: ProcessId, message: Reply, { ctx }: CaptureContext): boolean {
     const { asked } = this;
     if (from !== this.server || asked === null || message.id !== asked.id) return false;
@@ -143,7 +145,7 @@ export class ServerRequest {
     return true;
   }
 
-  /** Whether the message is the answer: a success, or a database's error that is not retried. `tick` deals with all other errors. */
+  /** True if the message ends the request: a success, or a database error that is not retried. `tick` handles all other errors. */
   takes(from: ProcessId, message: Reply): boolean {
     const { asked } = this;
     if (from !== this.server || asked === null || message.id !== asked.id) return false;
@@ -154,12 +156,12 @@ export class ServerRequest {
     return isAnswer;
   }
 
-  /** Other requests to the server fail too, which must not prolong a wait that has begun. */
+  /** Starts the backoff when the connection to the server breaks. Disconnects caused by other requests do not extend a running backoff. */
   disconnected(peer: ProcessId, { ctx }: CaptureContext): void {
     if (peer === this.server && this.asked?.broken === false) this.backOff(this.asked, ctx);
   }
 
-  /** Tries again when it is time; false as soon as the last try has failed, or after an error that is not retried. */
+  /** Handles timeouts and retries. Returns false once the last try has failed, or after an error that is not retried. */
   tick(context: CaptureContext): boolean {
     const { ctx } = context;
     const { asked } = this;
@@ -185,7 +187,7 @@ export class ServerRequest {
     return false;
   }
 
-  /** A database's driver closes the connection, so the try holds no row locks during the backoff. */
+  /** Handles a timeout. A database driver closes its connection then, so the try holds no row locks during the backoff. */
   private timedOut(asked: Asked, ctx: ActorContext): Asked {
     if (this.patience.statement === undefined) return asked;
     rollBack(this, ctx);

@@ -12,8 +12,8 @@ import type { SpanScope, SpanSink } from './span-sink.ts';
 import { R_CKPT_AFTER_FLUSH } from './tikv/raw-sink.ts';
 
 /**
- * What sinks have in common that write to a server which keeps what it is given: rows wait in the order of their commit ts, some of
- * them are on their way, and the checkpoint stands before the first that has not arrived.
+ * The base of the Kafka and storage sinks. Rows queue in commit ts order, one batch is in flight at a time, and the checkpoint stays below
+ * the first row that is not acknowledged.
  *
  *     rows  ───waiting───┊──under way──▶ server
  *                        └ checkpoint
@@ -37,11 +37,11 @@ export abstract class ServerSink implements SpanSink {
     this.request = new ServerRequest(server);
   }
 
-  /** Whether a row is for this kind of target at all. */
+  /** True if this kind of target accepts the row. */
   protected abstract wants(row: MountedRow): boolean;
-  /** Begins to write when there is something to write; nothing is under way. */
+  /** Starts a write if there are rows to write. Called only when no request is in flight. */
   protected abstract write(context: CaptureContext): void;
-  /** What the server answered; `underWay` becomes empty once all of it is there. */
+  /** Handles the server's response. It must empty `underWay` once all of those rows are at the target. */
   protected abstract answered(message: Message, context: CaptureContext): void;
   protected abstract copy(): ServerSink;
 
@@ -106,7 +106,7 @@ export abstract class ServerSink implements SpanSink {
   }
 
   timer(): void {
-    // Ticks are often enough.
+    // This sink sets no timers, because ticks are frequent enough.
   }
 
   disconnected(peer: ProcessId, context: CaptureContext): void {
@@ -130,7 +130,10 @@ export abstract class ServerSink implements SpanSink {
     return copy;
   }
 
-  /** The processor goes on, reports a warning, and later writes again from its checkpoint (tiflow: cdc/processor/sinkmanager/manager.go). */
+  /**
+   * Rebuilds the sink after an error. The processor keeps running and reports a warning, and the sink later writes again from its
+   * checkpoint (tiflow: cdc/processor/sinkmanager/manager.go).
+   */
   protected rebuild(error: SinkError, context: CaptureContext): void {
     this.rebuiltAtUs = context.ctx.monotonicUs() + rebuildWaitUs(context);
     context.ctx.sometimes('sink.rebuilt');
@@ -139,13 +142,13 @@ export abstract class ServerSink implements SpanSink {
     this.takeBack();
   }
 
-  /** The rows under way wait again. */
+  /** Returns the rows in flight to the front of the queue. */
   protected takeBack(): void {
     this.rows = [...this.underWay, ...this.rows];
     this.underWay = [];
   }
 
-  /** The rows under way are at the target for good. */
+  /** Records that the rows in flight are durable at the target. */
   protected arrived({ ctx, env }: CaptureContext): void {
     const { changefeed, span } = this.scope;
     const { capture } = env;

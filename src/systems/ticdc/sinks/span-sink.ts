@@ -6,52 +6,52 @@ import type { Message } from '../../../sim/actor.ts';
 import type { CaptureContext } from '../capture-context.ts';
 import type { MountedRow } from '../ddl/mounter.ts';
 
-/** For whom rows are written: a span of a changefeed, and the token of the order that gave it to this capture. */
+/** Identifies the span that a sink writes, with the fencing token of the request that assigned the span to this capture. */
 export interface SpanScope {
-  /** Key of the table pipeline: timers of the sink come back under it. */
+  /** The key of the table pipeline, which routes the sink's timers back to it. */
   readonly table: string;
   readonly changefeed: ChangefeedId;
   readonly span: string;
   readonly token: number;
-  /** What its transactions are marked with (tidb_cdc_write_source). */
+  /** The source id with which the sink marks its transactions (tidb_cdc_write_source). */
   readonly source?: number | undefined;
 }
 
 /**
- * Writes the sorted rows of one span to the target of its changefeed. There is one per span and target, and it owns its
- * I/O: whatever answers it is offered to it.
+ * Writes the sorted rows of one span to the target of its changefeed. Each span has its own sink, which sends its own requests and is
+ * offered every response.
  *
  *     sorter ──enqueue, mark──▶ SpanSink ──▶ target
- *                                  └──▶ checkpoint: everything up to here is at the target for good
+ *                                  └──▶ checkpoint: everything up to here is durable at the target
  */
 export interface SpanSink {
-  /** Rows come in the order of their commit ts. */
+  /** Queues a row. Rows arrive in commit ts order. */
   enqueue(row: MountedRow, context: CaptureContext): void;
-  /** The sorter let out everything up to `ts`. */
+  /** Records that the sorter has released all rows up to `ts`. */
   mark(ts: Ts, context: CaptureContext): void;
-  /** Every `sinkTickUs`: what waits for company leaves, and what has waited too long for an answer is noticed. */
+  /** Called every `sinkTickUs`, to send partial batches and detect timeouts. */
   tick(context: CaptureContext): void;
-  /** False when the message is no answer to this sink. */
+  /** Handles a response. Returns false if the message is not for this sink. */
   receive(from: ProcessId, message: Message, context: CaptureContext): boolean;
   timer(due: object, context: CaptureContext): void;
   disconnected(peer: ProcessId, context: CaptureContext): void;
-  /** Nothing is begun or tried again; what was sent is waited for. */
+  /** Stops new writes and retries. Requests in flight are still awaited. */
   close(context: CaptureContext): void;
-  /** It is dropped without waiting for answers, and releases what it holds at its target. */
+  /** Releases what the sink holds at its target, when it is dropped without waiting for responses. */
   abandon?(context: CaptureContext): void;
   checkpoint(context: CaptureContext): Ts;
-  /** Rows taken from the queue and not acknowledged. */
+  /** The number of rows that were taken from the queue and are not yet acknowledged. */
   readonly inFlight: number;
   readonly queued: number;
-  /** Of the rows that it keeps; absent where nothing limits them. */
+  /** The size of the rows that the sink holds. Absent if they do not count towards the memory quota. */
   readonly bytes?: number;
-  /** Requests that were sent and not answered: they may still take effect. */
+  /** The number of requests that have no response yet, and so may still take effect. */
   readonly unanswered: number;
-  /** What ended the writing; the changefeed starts over then. */
+  /** The error that stopped the sink, if any. It restarts the changefeed. */
   readonly failure?: SinkError | null;
-  /** What interrupted the writing; the sink tries again by itself. */
+  /** The error that interrupted the sink, if any. The sink retries by itself. */
   readonly warning?: SinkError | null;
-  /** What its rows wait for. */
+  /** The replies that the sink's rows are waiting for. */
   readonly awaited?: readonly AwaitedReply[];
   clone(): SpanSink;
 }

@@ -15,9 +15,9 @@ import type { CaptureContext } from '../capture-context.ts';
 const REQUEST_BYTES = 64;
 
 /**
- * The owner's word to whoever reads the target: everything up to `checkpoint` has been written at least once (tiflow:
- * cdc/owner/ddl_sink.go). It goes to every partition of a topic, or into the file `metadata`. It is not repeated, since the next
- * one follows soon. Returns the id of the request; 0 if the target takes none.
+ * Sends a watermark to the target's readers: everything up to `checkpoint` has been written at least once (tiflow: cdc/owner/ddl_sink.go).
+ * It goes to every partition of a topic, or into the file `metadata`. It is not retried, since the next one follows soon. Returns the
+ * request's id, or 0 if the target takes no watermarks.
  */
 export function announce(
   uri: string,

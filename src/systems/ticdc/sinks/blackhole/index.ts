@@ -3,7 +3,7 @@ import type { CaptureContext } from '../../capture-context.ts';
 import type { MountedRow } from '../../ddl/mounter.ts';
 import type { SpanScope, SpanSink } from '../span-sink.ts';
 
-/** Takes everything and writes nothing: what capture alone costs. */
+/** A sink that discards every row, to measure the cost of change capture alone. */
 export class BlackholeSink implements SpanSink {
   readonly inFlight = 0;
   readonly queued = 0;

@@ -25,8 +25,8 @@ import type { SpanScope } from '../span-sink.ts';
 const REQUEST_BYTES = 64;
 
 /**
- * Writes a span's changes to a topic: tables as Canal-JSON or Open Protocol, raw keys in the format of TiKV-CDC, which is framed
- * like the latter. Messages of a partition are there in the order of their commit ts, and may be there again after a retry.
+ * Writes a span's changes to a topic: tables as Canal-JSON or Open Protocol, raw keys in the format of TiKV-CDC, which is framed like Open
+ * Protocol. Each partition gets its messages in commit ts order, and a retry may duplicate them.
  */
 export class QueueSink extends ServerSink {
   failure: SinkError | null = null;
@@ -85,7 +85,7 @@ export class QueueSink extends ServerSink {
     this.takeBack();
   }
 
-  /** A rebuilt sink checks the topic's settings. Here its first write stands for that check. */
+  /** A real sink checks the topic's settings when it is rebuilt. Here, the first write after a rebuild models that check. */
   protected override rebuild(error: SinkError, context: CaptureContext): void {
     if (error[1] === 'NOT_ENOUGH_REPLICAS' && this.warning?.[1] === error[1])
       this.failure = ['sink.error', INVALID_KAFKA_CONFIG];

@@ -18,7 +18,7 @@ test('keeps the order of transactions with a common key, and lets all others go 
   const [first, second, third] = taken.map(({ lane }) => lane);
   expect(second).toBe(first);
   expect(third).not.toBe(first);
-  // It is in conflict with two connections, and what has a key in common with it waits behind it.
+  // The transaction conflicts with two connections, and those that share a key with it wait behind it.
   expect(dispatch.take(10)).toEqual([]);
   dispatch.done(must(taken[2], 'third').txn);
   expect(dispatch.take(10).map(({ txn: { ts }, lane }) => [ts, lane])).toEqual([

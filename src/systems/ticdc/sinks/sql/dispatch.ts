@@ -11,13 +11,12 @@ export interface RowTxn {
 
 interface Holder {
   readonly lane: number;
-  /** Transactions on this lane that have the key and are not done. */
+  /** The number of unfinished transactions on this lane that write the key. */
   readonly txns: number;
 }
 
 /**
- * Deals transactions out to connections that write at the same time, so that those with a common key keep their order (tiflow:
- * pkg/causality/):
+ * Assigns transactions to parallel connections (lanes), so that transactions with a common key keep their order (tiflow: pkg/causality/):
  *
  *     a b ──▶ lane 0        free of conflicts: the next lane
  *     b c ──▶ lane 0        in conflict with one lane: behind the others there
@@ -39,7 +38,7 @@ export class Dispatch {
     this.waiting = [...this.waiting, ...txns];
   }
 
-  /** What can go now of the first `lookAhead`, in order, with its lane. */
+  /** Removes and returns those of the first `lookAhead` transactions that can run now, in order, each with its lane. */
   take(lookAhead: number): readonly { readonly txn: RowTxn; readonly lane: number }[] {
     const taken: { readonly txn: RowTxn; readonly lane: number }[] = [];
     if (this.waiting.length === 0) return taken;

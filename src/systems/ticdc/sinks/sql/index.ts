@@ -25,7 +25,7 @@ import { Dispatch } from './dispatch.ts';
 import type { RowTxn } from './dispatch.ts';
 import { rollBack, transactionSteps } from './transaction.ts';
 
-/** What the network may take on top of the time that the database is given. */
+/** The allowance for network delay, which is added to the database's write timeout. */
 export const DRIFT_US = 5_000_000;
 
 export function databaseRequest({ server, writeTimeoutUs }: SqlTarget): ServerRequest {
@@ -41,7 +41,7 @@ interface OpenTxn extends RowTxn {
   bytes: number;
 }
 
-/** A connection: one transaction at a time. */
+/** A database connection, which runs one downstream transaction at a time. */
 interface Lane {
   queue: readonly RowTxn[];
   underWay: readonly RowTxn[];
@@ -54,11 +54,11 @@ interface Lane {
  *     rows ──▶ transactions ──no common key──▶ connection 0 ──BEGIN; …; COMMIT──▶ database
  *                           └────────────────▶ connection 1 ──…
  *
- * Rows that are older than this writer may be there already, from a former one: they are replaced. A duplicate entry among the others ends
- * the writing, and the changefeed starts over.
+ * An earlier sink may already have written rows that are older than this sink, so those use REPLACE. A duplicate-entry error on any other
+ * row stops the sink and restarts the changefeed.
  */
 export class SqlSink implements SpanSink {
-  /** Transactions whose rows may not all be here: the gate of the sorter has not passed them. */
+  /** Transactions that may get more rows, because the sorter has not yet marked their commit ts as complete. */
   private open: OpenTxn[] = [];
   private dispatch: Dispatch;
   private lanes: readonly Lane[];
@@ -117,13 +117,13 @@ export class SqlSink implements SpanSink {
   checkpoint(context: CaptureContext): Ts {
     if (!ruleOn(context.env.rules, R_CKPT_AFTER_FLUSH)) return this.marked;
     let min = before(this.marked, this.dispatch.queued.slice(0, 1));
-    // A transaction that waited for two connections stands behind later ones.
+    // A transaction that conflicted with two lanes can be queued behind later ones, so every queued transaction must be checked.
     for (const { underWay, queue } of this.lanes) min = before(before(min, underWay), queue);
     return min;
   }
 
   enqueue(row: MountedRow, { ctx }: Pick<CaptureContext, 'ctx'>): void {
-    // What the sorter let out before comes again where a Region was subscribed anew; raw keys are no rows of tables.
+    // Skip rows that arrive again after a Region was resubscribed, and raw KV writes, which belong to no table.
     if (row.ts <= this.marked || row.startTs === undefined) return;
     const { ts, startTs } = row;
     const isPiece = (each: OpenTxn) => each.ts === ts && each.startTs === startTs;
@@ -144,7 +144,7 @@ export class SqlSink implements SpanSink {
   }
 
   mark(ts: Ts, context: CaptureContext): void {
-    // A row that comes again must not take it back.
+    // A duplicate row can lower the sorter's mark, but the sink's must not decrease.
     this.marked = maxTs(this.marked, ts);
     this.dispatch.add(this.open);
     this.open = [];
@@ -176,7 +176,7 @@ export class SqlSink implements SpanSink {
   }
 
   timer(): void {
-    // Ticks are often enough.
+    // This sink sets no timers, because ticks are frequent enough.
   }
 
   disconnected(peer: ProcessId, context: CaptureContext): void {
@@ -269,7 +269,7 @@ export class SqlSink implements SpanSink {
 
   private onTso({ id, last, error }: TsoResponse, context: CaptureContext): boolean {
     if (id !== this.asked.id || this.replicatingTs !== null) return false;
-    // Without one it asks again at the next tick.
+    // Clear the request, so that the next tick asks again if PD granted no timestamp.
     this.asked = { id: 0, atUs: 0 };
     if (error === null) this.replicatingTs = last;
     if (error === null) this.write(context);
@@ -277,7 +277,7 @@ export class SqlSink implements SpanSink {
   }
 }
 
-/** The last moment up to `ts` that none of these belongs to. */
+/** Returns the highest timestamp that is at most `ts` and below the commit ts of every one of `txns`. */
 function before(ts: Ts, txns: readonly RowTxn[]): Ts {
   let min = ts;
   for (const txn of txns) if (txn.ts <= min) min = (txn.ts - 1) as Ts;
@@ -288,7 +288,7 @@ function rowsOf(txns: readonly RowTxn[]): number {
   return txns.reduce((sum, { rows }) => sum + rows.length, 0);
 }
 
-/** A delete of what was not there changes nothing. */
+/** Converts a transaction's rows to SQL changes. Deletes of rows that did not exist are dropped. */
 function changesOf({ ts, rows }: RowTxn): SqlTxn {
   return { commitTs: ts, changes: rows.flatMap((row) => rowChangeOf(row) ?? []) };
 }

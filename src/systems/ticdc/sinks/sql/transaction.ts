@@ -3,12 +3,12 @@ import type { ActorContext } from '../../../../sim/actor.ts';
 import type { ExecuteTxn, TxnControl, TxnRequest } from '../../../sql-server/msg.ts';
 import type { ServerRequest } from '../request.ts';
 
-/** A short statement, or the protocol's overhead for a long one. */
+/** The size of a short statement, and the protocol overhead of a long one. */
 const REQUEST_BYTES = 80;
 
 /**
- * The requests of one transaction. Each waits for the answer to the one before, so a transaction takes three round trips, and four with
- * TiDB (tiflow: cdc/sink/dmlsink/txn/mysql/mysql.go, execDMLWithMaxRetries).
+ * Returns the requests of one transaction. Each waits for the answer to the one before, so a transaction takes three round trips, and four
+ * with TiDB (tiflow: cdc/sink/dmlsink/txn/mysql/mysql.go, execDMLWithMaxRetries).
  */
 export function transactionSteps(
   id: number,
@@ -25,7 +25,10 @@ export function transactionSteps(
   ];
 }
 
-/** A writer that gives up between its statements and COMMIT must release their locks in MySQL. Before that it has none, and after it is too late. */
+/**
+ * Sends ROLLBACK if a writer gives up between its statements and COMMIT, to release their locks in MySQL. Earlier it holds no locks, and
+ * later it is too late.
+ */
 export function rollBack({ server, unansweredStep }: ServerRequest, ctx: ActorContext): void {
   if (unansweredStep?.kind !== 'sql.execute') return;
   const { id, txn } = unansweredStep as ExecuteTxn;

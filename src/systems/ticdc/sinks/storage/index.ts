@@ -22,11 +22,11 @@ import type { MountedRow } from '../../ddl/mounter.ts';
 import { ServerSink } from '../server-sink.ts';
 import type { SpanScope } from '../span-sink.ts';
 
-/** Ends a change in a file (TiCDC: `sink.terminator`). */
+/** The line terminator after each change in a file (TiCDC: `sink.terminator`). */
 const TERMINATOR = '\r\n';
 const REQUEST_BYTES = 200;
 
-/** Changes of one table, on their way into one file. */
+/** The changes of one table that go into one data file. */
 interface Part {
   readonly folder: string;
   readonly body: string;
@@ -34,25 +34,24 @@ interface Part {
 }
 
 type Job =
-  /** Is the definition of the table there? */
+  /** Checks whether the table's schema file exists. */
   | { readonly do: 'look-schema'; readonly path: string; readonly body: string }
-  /** Which file is the newest in the folder? */
+  /** Reads the folder's index file, which names its newest data file. */
   | { readonly do: 'look-index'; readonly folder: string }
-  /** Was it written, or only announced? */
+  /** Checks whether the data file that the index names was really written. */
   | { readonly do: 'look-newest'; readonly folder: string; readonly number: number }
-  /** The next number of the folder: first its index, then the file. */
+  /** Writes a data file with the folder's next number: first the index file, then the data file. */
   | { readonly do: 'file'; readonly part: Part }
   | { readonly do: 'put'; readonly path: string; readonly body: string; readonly changes: Part['changes'] };
 
 /**
- * Writes a span's changes into files of an object store, one more for each table whenever the interval is over or they are large
- * enough (tiflow: cdc/sink/dmlsink/cloudstorage/). A writer that begins looks for the number that comes next, so that nothing is
- * overwritten.
+ * Writes a span's changes into files of an object store, with one new file per table whenever the flush interval ends or the rows reach the
+ * size limit (tiflow: cdc/sink/dmlsink/cloudstorage/). A new sink first looks up the next file number, so that nothing is overwritten.
  *
  *     look for schema, index, newest file ──▶ index ──▶ data ──▶ …
  */
 export class StorageSink extends ServerSink {
-  /** By folder: the number of its newest file. */
+  /** The number of the newest data file in each folder. */
   private numbers = new Map<string, number>();
   private known = new Set<string>();
   private jobs: readonly Job[] = [];
@@ -94,7 +93,7 @@ export class StorageSink extends ServerSink {
     this.next(context);
   }
 
-  /** Whether its last put arrived is not known, so it looks for the next number again. */
+  /** Also forgets the file numbers and looks them up again, because the last put may or may not have arrived. */
   protected override rebuild(error: SinkError, context: CaptureContext): void {
     super.rebuild(error, context);
     this.numbers = new Map();
@@ -149,7 +148,7 @@ export class StorageSink extends ServerSink {
     return protocol === 'csv' ? csvLine(change, extension) : canalJson(change, sentMs, extension);
   }
 
-  /** What an answer leads to before the other jobs. */
+  /** Handles a job's response, and returns the jobs that must run next, ahead of the queued ones. */
   private followUp(job: Job, body: string | null): readonly Job[] {
     switch (job.do) {
       case 'look-schema':
@@ -161,7 +160,7 @@ export class StorageSink extends ServerSink {
         return [];
       }
       case 'look-newest':
-        // Announced and never written: its number is used again.
+        // If the index names a file that was never written, its number is used again.
         this.numbers.set(job.folder, body === null ? job.number - 1 : job.number);
         return [];
       case 'put':

@@ -12,14 +12,14 @@ import type { SpanScope, SpanSink } from '../span-sink.ts';
 import { RawSink } from './raw-sink.ts';
 import { TxnSink } from './txn-sink.ts';
 
-/** Under which of the two parts a timer comes back. */
+/** Identifies the part of the sink, raw or transactional, that a timer belongs to. */
 interface PartTimer {
   readonly part: 'raw' | 'txn';
 }
 
 /**
- * The downstream TiKV cluster as a target: raw rows are written as TiKV-CDC writes them, rows of tables in transactions.
- * A span may have both, since nothing upstream keeps them apart.
+ * The sink for a downstream TiKV cluster. It writes raw rows as TiKV-CDC does, and table rows in transactions. A span may have both, since
+ * nothing upstream keeps them apart.
  */
 export class TikvSink implements SpanSink {
   private constructor(

@@ -29,9 +29,9 @@ const REQUEST_BYTES = 64;
 type Parts = readonly (readonly CdcRow[])[];
 
 /**
- * Writes raw rows to a TiKV cluster, as TiKV-CDC does: several workers, each responsible for its share of the keys, with
- * one batch under way. A batch is divided among the Regions of its keys. It may be written more than once (at least
- * once); the worker waits for all of it, which keeps the order per key.
+ * Writes raw rows to a TiKV cluster, as TiKV-CDC does: several workers, each responsible for its share of the keys, with one batch in
+ * flight. A batch is divided among the Regions of its keys. Delivery is at least once. A worker waits for its whole batch before it sends
+ * the next, which keeps the order per key.
  */
 export class RawSink implements SpanSink {
   readonly tikv: TikvClient;
@@ -44,7 +44,7 @@ export class RawSink implements SpanSink {
 
   constructor(
     private readonly scope: SpanScope,
-    /** Rows at or below are downstream already. */
+    /** Rows at or below this ts are already downstream. */
     private readonly startTs: Ts,
     workers: number,
     tikv: TikvClient,
@@ -75,7 +75,7 @@ export class RawSink implements SpanSink {
     return this.batches.reduce((sum, batch) => sum + batch.calls.length, 0);
   }
 
-  /** The smallest of the workers' (R-CKPT-AFTER-FLUSH). */
+  /** Returns the lowest flushed ts of all workers (R-CKPT-AFTER-FLUSH). */
   checkpoint(context: CaptureContext): Ts {
     if (!ruleOn(context.env.rules, R_CKPT_AFTER_FLUSH)) return this.marked;
     let min = this.marked;
@@ -126,7 +126,7 @@ export class RawSink implements SpanSink {
     return must(this.batches[index], 'batch');
   }
 
-  /** Sends `rows` in one call; where they turn out to be in several Regions, it is divided. */
+  /** Sends `rows` in one call, which is split if they turn out to be in several Regions. */
   write(batch: Batch, rows: readonly CdcRow[], host: RawHost, ctx: ActorContext): void {
     const parts = (batch.work ?? []) as Parts;
     batch.work = [...parts, rows];
@@ -137,7 +137,7 @@ export class RawSink implements SpanSink {
   }
 
   onGaveUp([why]: ClientFailure, ctx: ActorContext): void {
-    // Somebody else has the span, or the sink is closed: these rows are not for this one to write any more.
+    // This is no failure: the sink is closed, or another capture now has the span and writes these rows.
     if (this.closed || why === 'failure.cancelled' || why === 'failure.fenced') return;
     ctx.sometimes('limit.sink.raw-seconds');
     this.error ??= ['sink.no-answer'];
@@ -241,7 +241,9 @@ class RawHost extends SinkHost {
   }
 }
 
-/** A value with an end gets what is left of its time, by this capture's clock; with nothing left it is deleted. */
+/**
+ * Converts a row to a raw write. A value with an expiry gets its remaining TTL by this capture's clock, or is deleted if it has expired.
+ */
 export function pairOf({ key, value, ts, expireS }: CdcRow, wallMs: number): RawPair {
   if (expireS === undefined || value === null) return { key, value, sourceTs: ts };
   const ttlS = expireS - Math.floor(wallMs / 1_000);

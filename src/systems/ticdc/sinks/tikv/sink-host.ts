@@ -13,14 +13,14 @@ import type { SpanScope } from '../span-sink.ts';
 
 export const R_FENCE = 'R-FENCE';
 
-/** Rows that are written together: they make calls until all of them are written. */
+/** A batch of rows that are written together, with the TiKV client calls that are in flight for it. */
 export class Batch implements Caller {
-  /** When it is given up; of transactions never. */
+  /** The time at which the batch is given up. A transaction has no deadline. */
   deadlineUs = Infinity;
   request = 0;
   undetermined = false;
   calls: number[] = [];
-  /** What each call carries, by its tag; of a transaction, how far it is. */
+  /** For a raw batch, the rows of each call, by tag. For a transaction, its progress. */
   work: object | null = null;
 
   constructor(readonly index: number) {}
@@ -36,7 +36,7 @@ export class Batch implements Caller {
   }
 }
 
-/** What the TiKV client of a sink needs of its capture. Made anew for each event that the sink is told of. */
+/** Connects a sink's TiKV client to its capture. A new host is created for each event that the sink handles. */
 export abstract class SinkHost implements ClientHost {
   constructor(
     protected readonly context: CaptureContext,
@@ -67,7 +67,7 @@ export abstract class SinkHost implements ClientHost {
     return false;
   }
 
-  /** R-FENCE leaseWait: a capture that may have lost its lease without knowing writes nothing. */
+  /** True if writes must wait because the capture's lease may have expired (R-FENCE in `leaseWait` mode). */
   holdsBack(): boolean {
     const { leaseDoubtful, env } = this.context;
     return leaseDoubtful === true && this.fenced && env.config.ticdc.fence === 'leaseWait';
@@ -78,10 +78,10 @@ export abstract class SinkHost implements ClientHost {
   }
 
   onRetry(): void {
-    // The trace of a capture says what it sent, not why it had to send it again.
+    // A capture traces what it sends, but not the reasons for retries.
   }
 
-  /** Which part of the sink its timers come back to. */
+  /** The part of the sink that receives this host's timers. */
   protected abstract readonly part: 'raw' | 'txn';
   abstract callerOf(index: number): Caller;
   abstract onAnswered(call: Call, answer: Answer, ctx: ActorContext): void;

@@ -4,7 +4,7 @@ import { TS_ZERO, type Ts } from '../../../../model/ts.ts';
 import type { CdcRow } from '../../../tikv/msg.ts';
 import { rowBytes } from '../../row-bytes.ts';
 
-/** Rows are counted by position since the worker began; a marker stands behind the row before it. */
+/** A resolved ts in a worker's queue. `position` is the number of rows that the worker had received before it. */
 interface Marker {
   readonly position: number;
   readonly ts: Ts;
@@ -19,15 +19,16 @@ interface Marker {
 export class SinkWorker {
   private rows: CdcRow[] = [];
   private head = 0;
-  /** Positions: rows taken into batches, and rows that must leave without waiting for company. */
+  /** The number of rows taken into batches so far. */
   private taken = 0;
+  /** Rows up to this position are sent without waiting for a full batch. */
   private dueTo = 0;
   private markers: Marker[] = [];
   private markersHead = 0;
   private batchLeft = 0;
   private flushed = TS_ZERO;
 
-  /** Everything handed to this worker up to here is written. */
+  /** The ts up to which all of this worker's rows are written. */
   get flushedTs(): Ts {
     return this.flushed;
   }
@@ -36,7 +37,7 @@ export class SinkWorker {
     return this.rows.length - this.head;
   }
 
-  /** Rows of the batch under way that are not acknowledged. */
+  /** The number of unacknowledged rows in the current batch. */
   get inFlight(): number {
     return this.batchLeft;
   }
@@ -45,7 +46,7 @@ export class SinkWorker {
     this.rows.push(row);
   }
 
-  /** No row at or below `ts` will follow. */
+  /** Records that no more rows at or below `ts` will follow. */
   mark(ts: Ts): void {
     if (this.queued === 0 && this.batchLeft === 0) {
       this.flushed = ts;
@@ -56,16 +57,15 @@ export class SinkWorker {
     this.markers.push({ position, ts });
   }
 
-  /** The tick: what is queued now leaves in the next batches, full or not. */
+  /** Marks all queued rows as due, so that they are sent even in a partial batch. Called on each tick. */
   becomeDue(): void {
     this.dueTo = this.taken + this.queued;
   }
 
   /**
-   * Takes the next batch: consecutive rows of one op type, within the limits. A key may be in it more than once, and
-   * the last row of it wins (docs/protocols/raw-writes.md#one-timestamp-per-batch). Null while one is under way, or when a
-   * part-filled one may still wait. Without `keepOpOrder` (R-OP-ORDER off) the puts of a batch-length are written
-   * before its deletes (migration#185).
+   * Takes the next batch: consecutive rows of one op type, within the limits. A key may be in it more than once, and its last row wins
+   * (docs/protocols/raw-writes.md#one-timestamp-per-batch). Returns null while a batch is in flight, or if a partial batch may still wait.
+   * Without `keepOpOrder` (R-OP-ORDER off) the puts among the next `sinkBatchEntries` rows are written before the deletes (migration#185).
    */
   takeBatch(config: TicdcConfig, keepOpOrder: boolean): readonly CdcRow[] | null {
     if (this.batchLeft > 0 || this.queued === 0) return null;
@@ -94,7 +94,7 @@ export class SinkWorker {
     return batch;
   }
 
-  /** `count` rows of the batch were acknowledged. True when that ended the batch. */
+  /** Records that `count` rows of the batch were acknowledged. Returns true if that completed the batch. */
   acked(count: number): boolean {
     this.batchLeft -= count;
     assert(this.batchLeft >= 0, 'more rows acknowledged than written');
@@ -132,7 +132,7 @@ export class SinkWorker {
     for (let i = 0; i < ordered.length; i++) this.rows[this.head + i] = ordered[i] as CdcRow;
   }
 
-  /** Forgets taken rows when they are half of all, so that a row costs O(1). */
+  /** Drops the rows already taken once they are half of the array, so that each row costs O(1). */
   private compact(): void {
     if (this.head * 2 < this.rows.length) return;
     this.rows = this.rows.slice(this.head);

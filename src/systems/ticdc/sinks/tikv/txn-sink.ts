@@ -16,13 +16,15 @@ import type { SleptTimer, TxnWriter } from './txn-writer.ts';
 
 export const R_TXN_SINK_WHOLE = 'R-TXN-SINK-WHOLE';
 
-/** client-go: locks of a small transaction are left alone for 3 s, should this capture be gone. */
+/**
+ * The options of downstream transactions. As in client-go, the locks of a small transaction have a TTL of 3 s, in case this capture dies.
+ */
 const PLAN: TxnPlan = { reads: [], lockTtlMs: 3_000, asyncCommit: false, keepAlive: false };
 
 /**
- * Writes a span's transactions to a TiDB cluster in the order of their commit ts, each of them whole: what has one commit
- * ts upstream gets one commit ts downstream (TiCDC's `transaction-atomicity=table`). Several may share a downstream
- * transaction; of a key that several wrote, the last version counts.
+ * Writes a span's transactions to a TiDB cluster, atomically and in commit ts order: rows with one commit ts upstream get one commit ts
+ * downstream (TiCDC's `transaction-atomicity=table`). Several may share a downstream transaction, which writes only the last version of
+ * each key.
  */
 export class TxnSink implements SpanSink, TxnWriter {
   readonly tikv: TikvClient;
@@ -72,7 +74,7 @@ export class TxnSink implements SpanSink, TxnWriter {
     this.marked = ts;
   }
 
-  /** Begins the next transaction when there is something to write and none is under way. */
+  /** Begins the next transaction if there are rows to write and none is in progress. */
   tick(context: CaptureContext): void {
     const host = this.host(context);
     this.tikv.sweep(host, context.ctx);
@@ -112,7 +114,7 @@ export class TxnSink implements SpanSink, TxnWriter {
     return copy;
   }
 
-  /** What the transaction under way writes: of each key the last version, with its commit ts upstream. */
+  /** Returns the writes of the current transaction: the last version of each key, with its upstream commit ts. */
   writes(): readonly TxnWrite[] {
     const last = new Map<string, CdcRow>();
     for (const row of this.underWay) last.set(row.key, row);
@@ -121,7 +123,9 @@ export class TxnSink implements SpanSink, TxnWriter {
     });
   }
 
-  /** A transaction that did not commit is begun again: it is not known to have had an effect, and may have it twice. */
+  /**
+   * Handles the end of a transaction. One that was not acknowledged is retried. Its outcome may be unknown, so it may take effect twice.
+   */
   onEnded(how: Ending, host: TxnWriterHost, context: CaptureContext): void {
     if (how !== 'acked' && this.closed) return;
     this.tikv.forget(this.batch);
@@ -146,7 +150,7 @@ export class TxnSink implements SpanSink, TxnWriter {
     transaction.begin(this.batch, host, ctx);
   }
 
-  /** Whole transactions, as many as fit; without R-TXN-SINK-WHOLE row by row, whatever they belong to. */
+  /** Takes as many whole transactions as fit into a batch. Without R-TXN-SINK-WHOLE, it takes a single row. */
   private takeBatch(context: CaptureContext): readonly CdcRow[] {
     const { rows } = this;
     const limit = context.env.config.ticdc.sinkBatchEntries;

@@ -11,12 +11,12 @@ import type { SpanScope } from '../span-sink.ts';
 import { SinkHost } from './sink-host.ts';
 import type { Batch } from './sink-host.ts';
 
-/** Whoever has one transaction at a time written downstream. */
+/** A component that writes one transaction at a time to the downstream cluster. */
 export interface TxnWriter {
   readonly tikv: TikvClient;
   readonly batch: Batch;
   readonly plan: TxnPlan;
-  /** What to write, given what the plan had read. */
+  /** Returns the transaction's writes, given the values that its plan has read. */
   writes(values: readonly (string | null)[]): readonly TxnWrite[];
   onEnded(how: Ending, host: TxnWriterHost, context: CaptureContext): void;
 }
@@ -28,7 +28,7 @@ export interface SleptTimer {
 
 export class TxnWriterHost extends SinkHost implements TxnHost {
   protected readonly part = 'txn';
-  /** The rule is about clients of the upstream cluster. */
+  /** A sink always commits the primary key first. Switching that rule off affects only clients of the upstream cluster. */
   readonly primaryFirst = true;
 
   constructor(
@@ -68,12 +68,14 @@ export class TxnWriterHost extends SinkHost implements TxnHost {
     this.wake(us, due);
   }
 
-  /** A writer has no deadline. It gives up when it is closed, and its successor resolves its locks. */
+  /**
+   * A sink leaves no work to run in the background. It has no deadline and stops only when closed, and its successor resolves its locks.
+   */
   background(): null {
     return null;
   }
 
-  /** What the trace says of a sink is what it wrote. */
+  /** A sink traces only the rows that it wrote, not the steps of its transactions. */
   tell(): void {}
 
   end(_batch: TxnCaller, how: Ending): void {
@@ -96,6 +98,6 @@ export class TxnWriterHost extends SinkHost implements TxnHost {
     transaction.onTs(this.writer.batch, ts, this, ctx);
   }
 
-  /** A batch has no deadline. */
+  /** Nothing to do: a transaction's batch has no deadline, so its timestamp requests are never given up. */
   onNoTs(): void {}
 }
