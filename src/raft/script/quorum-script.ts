@@ -4,7 +4,7 @@ import { sortedIds } from '../membership-config.ts';
 import type { PeerId } from '../types.ts';
 import type { Directive } from './datadriven.ts';
 
-/** The commands that identify a script as part of the quorum suite. Commit groups are an extension of raft-rs. */
+/** The commands that identify a script as part of the quorum suite. */
 export const QUORUM_COMMANDS: readonly string[] = ['committed', 'vote'];
 
 const VOTE_NAMES = { won: 'VoteWon', lost: 'VoteLost', pending: 'VotePending' } as const;
