@@ -144,7 +144,7 @@ export function ignoresCandidate(r: Raft, m: Message): boolean {
   return leased && m.context !== CAMPAIGN_TRANSFER;
 }
 
-/** Why a vote is refused: the candidate's term is stale, or the voter has a live leader, voted for another peer, or has a newer log. */
+/** The reason that a vote is refused: a stale term, or the voter has a live leader, voted for another peer, or has a newer log. */
 export type VoteRefusal = 'term' | 'hears-leader' | 'voted' | 'log';
 
 /** Returns why a vote or pre-vote request would be rejected or ignored if it were stepped now, or null if it would be granted. */

@@ -40,9 +40,9 @@ export interface RelaySettings {
   readonly mode: RelayMode;
   /** The policy that chooses each zone's agent. */
   readonly agent: AgentPolicy;
-  /** When an agent forwards entries: at once (`append`), or after they are on its own disk (`fsync`), as raft-rs orders messages. */
+  /** The time to forward entries: at once (`append`), or once they are on the agent's disk (`fsync`), as raft-rs orders messages. */
   readonly after: 'append' | 'fsync';
-  /** What an agent sends its targets after it has rejected the entries itself: an empty append, or nothing. */
+  /** The message that an agent sends its targets after it has rejected the entries itself: an empty append, or nothing. */
   readonly onReject: 'empty-append' | 'abort';
   /** How a target is served after it missed forwarded entries: through an agent `again`, or `direct`ly until the next quorum check. */
   readonly afterMiss: 'again' | 'direct';

@@ -30,7 +30,7 @@ export interface ProgressStatus {
   readonly zone: number;
   /** The peer that forwards the leader's entries to the member, or 0 if the leader sends them directly. */
   readonly agent: number;
-  /** Why the leader sends to the member directly. Null if the member is an agent or is served by one, or if follower replication is off. */
+  /** The reason for sending to the member directly. Null if the member is an agent or is served by one, or if follower replication is off. */
   readonly direct: DirectReason | null;
   /** The highest commit index that the member has reported; 0 unless `responsesCarryCommit`. */
   readonly committed: number;

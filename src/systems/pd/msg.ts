@@ -247,7 +247,7 @@ export interface UpdateSafePoint extends Message {
   readonly service: string;
   readonly ts: Ts;
   readonly ttlUs: number;
-  /** When given, PD answers with an `UpdateSafePointResponse`. */
+  /** The request id. If it is set, PD answers with an `UpdateSafePointResponse`. */
   readonly id?: number;
 }
 
