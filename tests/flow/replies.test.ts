@@ -10,10 +10,13 @@ const FAILED = /"(error|keyError|never)":[[{]|"error":"[^"]|"(reject|refused)":t
 
 /** What a message must carry for each label that claims an outcome, given that it has not failed. */
 const CLAIMS: Readonly<Record<string, RegExp>> = {
-  ok: /"kind":"(raw.write|etcd.txn|pd.update-safe-point)-response"/,
+  ok: /"kind":"(raw.write|etcd.txn|pd.update-safe-point)-response"|"s3.response"/,
+  file: /"body":"/,
+  'file names': /"paths":\["/,
+  resolved: /"kv.resolve-lock-response"/,
   ack: /"type":"MsgAppResp"/,
   value: /"value":"/,
-  'not found': /"value":null/,
+  'not found': /"(value|body)":null/,
   locked: /^(?!.*"commitTs":[1-9]).*"kind":"kv.(prewrite|pessimistic-lock)-response"/,
   'locked with conflict': /"lockTs":[1-9]/,
   'still locked': /"lock":{/,

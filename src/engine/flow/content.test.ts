@@ -62,6 +62,8 @@ test.each<[string, object, string]>([
   ['cdc.check-leader-response', { regions: [] }, 'no'],
   ['pd.tso-response', { error: ['tso.no-answer'] }, 'refused'],
   ['etcd.keep-alive-response', { ttlUs: 0 }, 'error ErrLeaseNotFound'],
+  ['s3.response', { body: '', paths: [] }, 'file'],
+  ['s3.response', { body: null, paths: ['a'] }, 'file-names'],
   ['sql.execute-response', { error: '1146 (no such table)' }, 'error 1146 (no such table)'],
 ])('a message is told by what it says: %s %j', (kind, fields, gist) => {
   const { what, of } = content(kind, fields);
@@ -82,6 +84,11 @@ test('a reply is read beside its own request', () => {
   ask('a', { kind: 'kv.pessimistic-lock', forUpdateTs: 5 });
   const labels = [5, 6].map((lockTs) => answer('a', { kind: 'kv.pessimistic-lock-response', lockTs }).what);
   expect(labels).toEqual(['kv.pessimistic-lock-response', 'locked-with-conflict']);
+  const outcomes = ['s3.put', 's3.get'].map((kind) => {
+    ask('a', { kind });
+    return answer('a', { kind: 's3.response', body: null, paths: [] }).what;
+  });
+  expect(outcomes).toEqual(['object-changed', 'not-found']);
 });
 
 test('the facts of a message are its Regions, its term, and its first timestamp and key', () => {

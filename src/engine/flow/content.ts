@@ -4,6 +4,7 @@ import type { Entry, Message as RaftMessage } from '../../raft/index.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { Delivery } from '../../sim/item.ts';
 import type { EtcdPeerMessage, EtcdRequest, EtcdResponse } from '../../systems/etcd/msg.ts';
+import type { ObjectMessage, ObjectResponse } from '../../systems/object-store/msg.ts';
 import type { PdMessage } from '../../systems/pd/msg.ts';
 import type { TicdcMessage } from '../../systems/ticdc/msg.ts';
 import type { TikvMessage } from '../../systems/tikv/msg.ts';
@@ -11,7 +12,14 @@ import { realNameOf, tikvRaftNameOf } from '../servers/message-names.ts';
 import { refusalIn } from '../servers/message-refusal.ts';
 import { entitiesNamedIn, valuesAtFieldPath } from './named-entities.ts';
 
-type Known = TikvMessage | PdMessage | TicdcMessage | EtcdRequest | EtcdResponse | EtcdPeerMessage;
+type Known =
+  | TikvMessage
+  | PdMessage
+  | TicdcMessage
+  | EtcdRequest
+  | EtcdResponse
+  | EtcdPeerMessage
+  | ObjectMessage;
 type Gist = readonly [what: string, ...of: string[]];
 
 const TS_FIELDS = ['ts', 'last', 'checkpointTs', 'checkpoint', 'candidate', 'commitTs', 'startTs'];
@@ -73,6 +81,8 @@ function gistOf(message: Known, spans: readonly string[], request: Known | undef
       return [message.routes.length === 0 ? 'no-routes' : message.kind];
     case 'cdc.check-leader-response':
       return [confirmationOf(message.regions.length, request) ?? message.kind];
+    case 's3.response':
+      return [outcomeOfObjectReply(message, request)];
     case 'cdc.events':
       return [message.initialized ? 'initialized' : 'rows'];
     case 'etcd.txn':
@@ -94,6 +104,14 @@ function gistOf(message: Known, spans: readonly string[], request: Known | undef
     default:
       return [outcomeOfStoreReply(message, request) ?? message.kind];
   }
+}
+
+/** An object store has one kind of reply, and an empty one means what its request makes of it. */
+function outcomeOfObjectReply({ kind, body, paths }: ObjectResponse, request: Known | undefined): string {
+  if (body !== null) return 'file';
+  if (paths.length > 0) return 'file-names';
+  if (request === undefined) return kind;
+  return request.kind === 's3.get' || request.kind === 's3.list' ? 'not-found' : 'object-changed';
 }
 
 /** The outcome of a CheckLeader request, unless the reply confirms all its Regions. */
