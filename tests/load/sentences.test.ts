@@ -66,6 +66,15 @@ test('without writes, the resolved ts is said and seen to go on', () => {
   expect(engine.frame().changefeeds[0]?.resolvedTs).toBeGreaterThan(before);
 });
 
+test.each([
+  ['txn-bank', /^You stopped the load\. Writes went from \d+ to 0 a second\./],
+  ['hlc-transfer', /^You stopped the load\.( The resolved ts.*)?$/],
+])('stopping the load of %s reports no writes that were under way, and no change from 0 to 0', (id, text) => {
+  const { click, sentence } = visit(id, 2);
+  click({ do: 'setLoad', times: 0 }, 2);
+  expect(sentence()).toMatch(text);
+});
+
 test('more threads on a bank are said to raise its conflicts', () => {
   const { click, sentence } = visit('dr-undo', 2);
   click({ do: 'setLoad', times: 10 }, 2.5);

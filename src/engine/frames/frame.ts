@@ -134,10 +134,12 @@ export function frameOf(run: Run): Frame {
 }
 
 export function loadOf({ scenario, conductor: { load }, watch }: Run): LoadRow {
+  const { times, since } = load ?? { times: 1, since: 0 };
   return {
-    times: load?.times ?? 1,
+    times,
     plannedPerS: plannedWritesPerS(scenario),
-    ...writeRateOf(watch.writeTotals, load?.since ?? 0),
+    // Without load, only the newest samples count. A mean would keep the writes that were still under way for seconds.
+    ...writeRateOf(watch.writeTotals, times === 0 ? Infinity : since),
   };
 }
 

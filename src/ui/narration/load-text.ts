@@ -21,11 +21,12 @@ function loadsOf({ experiment, now }: CommandNarrationData) {
   return { before, after, hasBoth, hasConflicts };
 }
 
-/** Gives the rates before and after a change of the load. Null for another command, and until they have been measured. */
+/** Gives the rates before and after a change of the load. Null for another command, until they have been measured, and if both are 0. */
 export function loadRatesText(command: Action, evidence: CommandNarrationData): string | null {
   const loads = command.do === 'setLoad' ? loadsOf(evidence) : null;
   if (loads === null) return null;
   const { before, after, hasConflicts } = loads;
+  if (before.writesPerS + after.writesPerS === 0) return null;
   const went = say.load.went(before.writesPerS, after.writesPerS);
   return hasConflicts
     ? went + say.story.space + say.load.conflicts(after.abortedShare, before.abortedShare)
