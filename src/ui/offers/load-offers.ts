@@ -35,6 +35,13 @@ export function offeredLoadFactors({ load }: Frame): readonly OfferedLoad[] {
   }));
 }
 
+/** Returns the factors for menus and the palette, where the present one would change nothing. */
+export function offeredLoadChanges(frame: Frame): readonly OfferedLoad[] {
+  return offeredLoadFactors(frame).map((offer) =>
+    offer.times === frame.load.times ? { ...offer, impossible: say.load.isSet } : offer,
+  );
+}
+
 /** Returns the actions that put extra load on a Region of raw keys, for the menus of that Region and of the client. */
 export function offeredExtraLoadActions({ regions }: Frame): readonly OfferedMenuAction[] {
   const raw = regions.filter(({ cluster, startKey }) => cluster === 'upstream' && !isTableKey(startKey));

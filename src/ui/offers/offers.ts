@@ -3,7 +3,7 @@ import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { messageOfRef, processOfRef, refTo, regionOfRef, storeOfRef } from '../base/refs.ts';
 import { offeredFaultActions } from './fault-offers.ts';
-import { offeredExtraLoadActions, offeredLoadFactors } from './load-offers.ts';
+import { offeredExtraLoadActions, offeredLoadChanges } from './load-offers.ts';
 import { offeredMessageActions } from './message-offers.ts';
 import { isOneClickAction } from './offer.ts';
 import type { OfferedMenuAction, OfferedOneClickAction } from './offer.ts';
@@ -23,7 +23,7 @@ export function allOfferedActions(frame: Frame): readonly OfferedMenuAction[] {
     ...offeredReadClientActions(frame),
     ...offeredZoneActions(frame),
     ...offeredProcessActions(frame),
-    ...offeredLoadFactors(frame),
+    ...offeredLoadChanges(frame),
     ...offeredStoreActions(frame),
     ...offeredFaultActions(frame),
     ...offeredTableActions(frame),

@@ -18,6 +18,7 @@ export const loadStringsEn = {
       `${formatCount(perSecond)} ${perSecond === 1 ? 'write' : 'writes'} a second`,
     name: (factor: string, reached: string) => `Load: ${factor}, ${reached}`,
     set: (times: number) => (times === 0 ? 'Stop the load' : `Set the load to × ${times}`),
+    isSet: 'that is the present load',
     tooMuch: (perSecond: number) => `the page plays up to about ${formatCount(perSecond)} writes a second`,
     missing: (factors: readonly string[], why: string) => `No ${factors.join(' or ')}: ${why}.`,
     did: (times: number) =>

@@ -18,6 +18,7 @@ export const loadStringsZh: TranslationOf<typeof english> = {
     reached: (perSecond) => `每秒写入 ${formatCount(perSecond)} 次`,
     name: (factor, reached) => `负载：${factor}，${reached}`,
     set: (times) => (times === 0 ? '停止负载' : `把负载设为 × ${times}`),
+    isSet: '已是当前负载',
     tooMuch: (perSecond) => `页面最多能播放每秒约 ${formatCount(perSecond)} 次写入`,
     missing: (factors, why) => `没有 ${factors.join(' 和 ')}：${why}。`,
     did: (times) => (times === 0 ? '停止了负载' : marked`把负载设为 [[process:client-1|× ${times}]]`),
