@@ -29,7 +29,7 @@ test('what was done is told with captions, at a moment and at an event @full', a
   await expect(page.locator('[data-caption]')).toContainText(
     /Two seconds and a bit|The last thing of Region 2/,
   );
-  const told = await page.evaluate(async () => {
+  const sentences = await page.evaluate(async () => {
     await window.raftide.pause();
     await window.raftide.seek(0);
     const words: string[] = [];
@@ -39,8 +39,8 @@ test('what was done is told with captions, at a moment and at an event @full', a
       words.push(met.value.met);
     }
   });
-  expect(told).toContain('Two seconds and a bit.');
-  expect(told).toContain('The last thing of Region 2.');
+  expect(sentences).toContain('Two seconds and a bit.');
+  expect(sentences).toContain('The last thing of Region 2.');
 });
 
 test('a story is told by keyboard alone, and saved as a file', async ({ page }) => {

@@ -140,7 +140,7 @@ for (const [width, height] of partOf([
   [390, 844],
   [1440, 900],
 ] as const))
-  for (const [story, harm] of [
+  for (const [story, violation] of [
     ['forgotten-lease', 'a read is stale'],
     ['full-hands', 'keys are wrong'],
     ['ckpt-whole-way', 'rows that TiKV never had'],
@@ -151,7 +151,7 @@ for (const [width, height] of partOf([
       await open(page, `#/${story}`);
       await pause(page);
       await page.keyboard.press('b');
-      await expect(page.locator(caption)).toContainText(harm, { timeout: 60_000 });
+      await expect(page.locator(caption)).toContainText(violation, { timeout: 60_000 });
       await expect(page.locator('.fork')).toBeVisible();
       await expect(page.locator('.breaking-side .subject-frame:empty')).toHaveCount(0);
       const outside = await page.evaluate(() =>

@@ -26,7 +26,7 @@ async function visit(tab: Tab, url: string): Promise<void> {
 }
 
 /** The text of the error box, or else of an uncaught error. */
-const trouble = (tab: Tab) =>
+const problem = (tab: Tab) =>
   tab.evaluate(
     () => document.querySelector('[role=alertdialog]')?.textContent ?? document.body.dataset['thrown'] ?? '',
   );
@@ -115,13 +115,13 @@ async function expectFirstVisitToShareItsRun(tab: Tab): Promise<void> {
   // The link goes into the address bar as well as to the clipboard.
   await tab.click('Copy link');
   await expect.poll(() => tab.evaluate(() => location.hash)).toContain('t=3.6s');
-  expect(await trouble(tab)).toBe('');
+  expect(await problem(tab)).toBe('');
 
   const link = await tab.evaluate(() => location.href);
   await visit(tab, link);
   expect(await tab.evaluate(async () => (await window.raftide.frame())?.fingerprint)).toBe(fingerprint);
   expect(fingerprintInNode(link, '3.6s')).toBe(fingerprint);
-  expect(await trouble(tab)).toBe('');
+  expect(await problem(tab)).toBe('');
 }
 
 const LESSON = '#/design/undo/3';
@@ -141,7 +141,7 @@ async function expectLessonToPlay(tab: Tab, file: string): Promise<void> {
   await expect.poll(() => caption(tab)).toContain('the inverse');
   // The report is in a module that the engine loads on demand.
   expect((await seek(tab, '7s')).fingerprint).toBe(fingerprintInNode(LESSON, '7s'));
-  expect(await trouble(tab)).toBe('');
+  expect(await problem(tab)).toBe('');
 }
 
 for (const browser of BROWSERS)
@@ -185,14 +185,14 @@ for (const browser of BROWSERS)
           await tab.evaluate(async (view) => (await window.raftide.show({ view: view as ToolId })).ok, tool);
           const opened = { tool: words.dock.tools[tool], isFilled: true, coversStory: false };
           await expect.poll(() => dock(tab)).toEqual(opened);
-          expect(await trouble(tab), tool).toBe('');
+          expect(await problem(tab), tool).toBe('');
         }
         await tab.click('Messages');
         await expect.poll(() => tab.evaluate(() => location.hash)).toContain('tool=messages');
         await visit(tab, await tab.evaluate(() => location.href));
         await expect.poll(() => dock(tab)).toEqual({ tool: 'Messages', isFilled: true, coversStory: false });
         await expect.poll(() => caption(tab)).toContain('Store 3 has died');
-        expect(await trouble(tab)).toBe('');
+        expect(await problem(tab)).toBe('');
       },
     );
 
@@ -218,7 +218,7 @@ for (const browser of BROWSERS)
       for (const { scenario, untilMs, fingerprint, events } of partOf(BROWSER_STORIES)) {
         expect(await tab.evaluate(async (id) => (await window.raftide.load(id)).ok, scenario)).toBe(true);
         expect(await seek(tab, `${untilMs}ms`), scenario).toEqual({ fingerprint, events });
-        expect(await trouble(tab), scenario).toBe('');
+        expect(await problem(tab), scenario).toBe('');
       }
     });
   });

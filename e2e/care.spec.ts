@@ -290,7 +290,7 @@ test.describe('with reduced motion', () => {
     const picture = () =>
       page.locator('.stage canvas').evaluate((canvas) => {
         if (!(canvas instanceof HTMLCanvasElement)) throw new Error('no canvas');
-        const at = canvas.getBoundingClientRect();
+        const box = canvas.getBoundingClientRect();
         const bands = [...document.querySelectorAll('.stage-band')].map((band) =>
           band.getBoundingClientRect(),
         );
@@ -302,7 +302,7 @@ test.describe('with reduced motion', () => {
         });
         zones
           .getContext('2d')
-          ?.drawImage(canvas, at.left - first.left, at.top - first.top, at.width, at.height);
+          ?.drawImage(canvas, box.left - first.left, box.top - first.top, box.width, box.height);
         return zones.toDataURL();
       });
     await painted(page);

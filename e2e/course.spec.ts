@@ -40,14 +40,14 @@ test('a demo passes through a question', async ({ page }) => {
   expect(await demo.next()).toContain('Each half is a Region');
 });
 
-for (const [step, telling] of [
+for (const [step, expected] of [
   ['ticdc/6', /sent twice/],
   ['partial-checkpoints/2', /of log|in the log/],
 ] as const)
-  test(`${step} hides “${telling.source}” until the guess @full`, async ({ page }) => {
+  test(`${step} hides “${expected.source}” until the guess @full`, async ({ page }) => {
     await open(page, `#/design/${step}?question`);
     const option = page.getByRole('group', { name: 'Your guess' }).getByRole('button').first();
-    const words = page.locator('.lesson-picture').getByText(telling);
+    const words = page.locator('.lesson-picture').getByText(expected);
     await expect(words.first()).toBeAttached();
     await expect(words.filter({ visible: true })).toHaveCount(0);
     await option.click();

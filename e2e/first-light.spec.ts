@@ -8,7 +8,7 @@ import {
   copyLink,
   escape,
   expect,
-  expectTold,
+  expectAnnounced,
   frameOf,
   freshTest,
   leaderName,
@@ -70,11 +70,11 @@ test(
     const half = ids(split).find((id) => !ids(before).includes(id));
     await until(page, 'a leader of the new half', (frame) => leaderOf(frame, half ?? 0) !== 0);
     await expect(thing(page, leaderName(half ?? 0))).toBeVisible();
-    await expectTold(page, `split Region ${REGION} in the middle of its data`);
+    await expectAnnounced(page, `split Region ${REGION} in the middle of its data`);
 
     await mergeByMenu(page, REGION, half ?? 0);
     await until(page, 'the merge', (frame) => ids(frame).length === ids(before).length, 15);
-    await expectTold(page, `merge Region ${half} into Region ${REGION}`);
+    await expectAnnounced(page, `merge Region ${half} into Region ${REGION}`);
     await expect(thing(page, new RegExp(`^Region ${half}, `))).toHaveCount(0);
 
     const target = followerOf(await frameOf(page), REGION);
@@ -85,17 +85,17 @@ test(
     );
     await until(page, 'the transfer', (frame) => leaderOf(frame, REGION) === target);
     await expect(thing(page, leaderName(REGION, target))).toBeVisible();
-    await expectTold(page, `transfer the leader of Region ${REGION} to store ${target}`);
+    await expectAnnounced(page, `transfer the leader of Region ${REGION} to store ${target}`);
 
     await choose(page, thing(page, CAPTURE_UP), 'Kill capture B');
     await until(page, 'the kill', (frame) => healthOf(frame, CAPTURE) === 'down');
     await expect(thing(page, CAPTURE_DOWN)).toBeVisible();
-    await expectTold(page, 'kill capture B');
+    await expectAnnounced(page, 'kill capture B');
 
     await choose(page, thing(page, CAPTURE_DOWN), 'Restart capture B');
     await until(page, 'the restart', (frame) => healthOf(frame, CAPTURE) === 'up');
     await expect(thing(page, CAPTURE_UP)).toBeVisible();
-    await expectTold(page, 'restart capture B');
+    await expectAnnounced(page, 'restart capture B');
   },
 );
 
@@ -147,7 +147,7 @@ test('the same by keyboard alone @full', async ({ page }) => {
     'kill capture B',
     'restart capture B',
   ]) {
-    await expectTold(page, words);
+    await expectAnnounced(page, words);
   }
 });
 
@@ -188,7 +188,7 @@ test('a copied link opened elsewhere shows the same moment of the same run', asy
   await expect(
     other.locator('.stage').getByRole('button', { name: new RegExp(`^Region ${REGION}, `), pressed: true }),
   ).toBeVisible();
-  await expectTold(other, `split Region ${REGION} in the middle of its data`);
+  await expectAnnounced(other, `split Region ${REGION} in the middle of its data`);
 
   // And it goes on in the same way.
   for (const each of [page, other]) await seek(each, '9s');

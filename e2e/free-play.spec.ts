@@ -70,14 +70,14 @@ for (const width of partOf([390, 1440]))
   }) => {
     await page.setViewportSize({ width, height: 844 });
     await openAt(page, 'a-store-dies', '10s');
-    const troubles = async () => {
+    const problems = async () => {
       const { processes, faults } = await frameOf(page);
       return [
         ...processes.flatMap(({ id, health }) => (health === 'up' ? [] : `${id} ${health}`)),
         ...faults.map(({ id }) => id),
       ].join();
     };
-    for (const [ref, label, trouble] of [
+    for (const [ref, label, problem] of [
       ['process:pd-1', 'Kill', 'pd-1 down'],
       ['process:pd-1', 'Restart', ''],
       ['store:1', 'Freeze', 'store-1 paused'],
@@ -89,7 +89,7 @@ for (const width of partOf([390, 1440]))
     ] as const) {
       await page.locator(`.stage [data-ref="${ref}"]`).click();
       await page.getByRole('toolbar').getByRole('button', { name: label }).click();
-      await expect.poll(troubles).toBe(trouble);
+      await expect.poll(problems).toBe(problem);
     }
   });
 

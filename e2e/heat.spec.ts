@@ -6,12 +6,12 @@ test('the heatmap tells of each cell by keyboard, and goes to its moment and Reg
   await openTool(page, 'Heatmap');
   await page.getByRole('button', { name: /^Key range × time/ }).focus();
   await page.keyboard.press('ArrowRight');
-  const told = page.locator('[data-view=heat] [aria-live=polite]');
-  await expect(told).toContainText(/Region \d+/);
-  await expect(told).toContainText(/led by store \d/);
-  const before = await told.textContent();
+  const reported = page.locator('[data-view=heat] [aria-live=polite]');
+  await expect(reported).toContainText(/Region \d+/);
+  await expect(reported).toContainText(/led by store \d/);
+  const before = await reported.textContent();
   for (let i = 0; i < 10; i++) await page.keyboard.press('ArrowLeft');
-  await expect(told).not.toHaveText(before ?? '');
+  await expect(reported).not.toHaveText(before ?? '');
   await page.keyboard.press('Enter');
   await page.evaluate(() => window.raftide.idle());
   expect((await frameOf(page)).at).toBeLessThan(20_000_000);

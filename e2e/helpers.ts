@@ -184,7 +184,7 @@ export async function choose(page: Page, target: Locator, words: string): Promis
 }
 
 /** What was done must be told in the log, and flagged on the run strip. The log keeps TiKV's word for moving a leader. */
-export async function expectTold(page: Page, words: string): Promise<void> {
+export async function expectAnnounced(page: Page, words: string): Promise<void> {
   const flagged = words.replace(/^transfer/, 'move');
   const log = await openTool(page, 'Log');
   // A selection narrows the log.

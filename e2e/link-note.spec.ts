@@ -7,8 +7,8 @@ import { expect, freshTest, open, seek, test } from './helpers.ts';
 const SAID = /^This link was made with another version of the model: from 0\.\d s on/;
 
 test('a link that another model was made with says so in one line, until it is closed', async ({ page }) => {
-  const print = { steps: 30, digits: fingerprintSteps(30).map(() => 0) };
-  const link = await encodeLink(systemTourStory, { at: 3_000_000, selection: null }, print);
+  const fingerprint = { steps: 30, digits: fingerprintSteps(30).map(() => 0) };
+  const link = await encodeLink(systemTourStory, { at: 3_000_000, selection: null }, fingerprint);
   if (!link.ok) throw new Error(link.error);
   await open(page, link.value);
   const note = page.getByRole('status').filter({ hasText: SAID });

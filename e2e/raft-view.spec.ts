@@ -10,7 +10,7 @@ type Wanted = readonly [group: string, words: string];
 /** Goes on by half a millisecond at a time until Region 1 shows what is wanted, and selects it there. */
 async function goUntil(page: Page, wanted: Wanted): Promise<Inspection> {
   const found = await page.evaluate(async ([group, words]) => {
-    const told = ({ facts }: Inspection): boolean =>
+    const describe = ({ facts }: Inspection): boolean =>
       facts.some((fact) => fact.group === group && new RegExp(words).test(`${fact.name}: ${fact.value}`));
     await window.raftide.idle();
     const from = (await window.raftide.frame())?.at ?? 0;
@@ -18,7 +18,7 @@ async function goUntil(page: Page, wanted: Wanted): Promise<Inspection> {
       await window.raftide.seek(atUs / 1e6);
       await window.raftide.idle();
       const now = await window.raftide.inspect('region:1');
-      if (now === null || !told(now)) continue;
+      if (now === null || !describe(now)) continue;
       await window.raftide.select('region:1');
       await window.raftide.idle();
       return now;

@@ -84,14 +84,14 @@ test('a picture of the story has its sentence and steps, but no verbs @full', as
   await pause(page);
   await seek(page, '12s');
   await expect(page.locator('[data-caption]')).toContainText('You split');
-  const told = await page.locator(SENTENCE).allTextContents();
-  expect(told.length).toBeGreaterThan(3);
+  const sentences = await page.locator(SENTENCE).allTextContents();
+  expect(sentences.length).toBeGreaterThan(3);
   const copied = await watchCopies(page);
   await page.getByRole('button', { name: /^Share/ }).click();
 
   expect((await save(page, 'Save Story as PNG')).subarray(1, 4).toString()).toBe('PNG');
   const [written] = await copied();
-  for (const words of [...told, 'Zone 1']) expect(written).toContain(squeezed(words));
+  for (const words of [...sentences, 'Zone 1']) expect(written).toContain(squeezed(words));
   expect(written).not.toContain(squeezed('Kill capture'));
 });
 
@@ -149,13 +149,13 @@ test('each picture of a film tells its own moment, also when the engine answers 
   });
   await open(page, '#/a-store-dies?t=1s&look=story');
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('5');
-  const told: string[][] = [];
+  const sentences: string[][] = [];
   for (const at of ['3.5s', '4.1s', '4.7s', '5.3s', '5.9s', '6.5s']) {
     await seek(page, at);
     await page.evaluate(() => new Promise(requestAnimationFrame));
-    told.push(await page.locator(SENTENCE).allTextContents());
+    sentences.push(await page.locator(SENTENCE).allTextContents());
   }
-  expect(new Set(told.map((words) => words.join())).size).toBeGreaterThan(2);
+  expect(new Set(sentences.map((words) => words.join())).size).toBeGreaterThan(2);
 
   const copied = await watchCopies(page);
   // Messages are painted on a canvas, so their count is read from the page as each frame is copied.
@@ -173,10 +173,10 @@ test('each picture of a film tells its own moment, also when the engine answers 
   await page.getByLabel('to', { exact: true }).fill('6.5s');
   expect((await save(page, 'Record')).includes('webm')).toBe(true);
   const frames = await copied();
-  expect(frames).toHaveLength(told.length);
-  for (const [i, texts] of told.entries())
+  expect(frames).toHaveLength(sentences.length);
+  for (const [i, texts] of sentences.entries())
     for (const words of texts) expect(frames[i]).toContain(squeezed(words));
-  expect((await messages.jsonValue()).filter((count) => count > 0)).toHaveLength(told.length);
+  expect((await messages.jsonValue()).filter((count) => count > 0)).toHaveLength(sentences.length);
 });
 
 test('an embedded story fits its frame and answers a verb', async ({ page }) => {

@@ -56,13 +56,13 @@ for (const screen of SCREENS.slice(1)) {
     await expect(answer(page)).toHaveText(OUTAGE);
     await expect(rows(page).filter({ hasText: 'NotLeader' })).toHaveText(/×\d+/);
     expect((await axeOn(page).analyze()).violations).toEqual([]);
-    const [told, link] = [await rows(page).allTextContents(), await linkOf(page)];
+    const [sentences, link] = [await rows(page).allTextContents(), await linkOf(page)];
     await rows(page).first().click();
     await expect.poll(async () => (await frameOf(page)).at).toBeLessThan(4_200_000);
-    await expect(rows(page)).toHaveText(told);
+    await expect(rows(page)).toHaveText(sentences);
     await open(page);
     await open(page, link.slice(link.indexOf('#')));
-    await expect(rows(page)).toHaveText(told);
+    await expect(rows(page)).toHaveText(sentences);
   });
 
   canvasTest(`the chart names causes, and no command, at ${screen.width} px`, async ({ page }) => {
@@ -88,10 +88,10 @@ for (const screen of SCREENS.slice(1)) {
       await expect(answer(page)).toHaveText(LAG);
       await expect(rows(page)).toContainText(['Usual lag', 'Capture B is down']);
       expect((await axeOn(page).analyze()).violations).toEqual([]);
-      const [told, link] = [await rows(page).allTextContents(), await linkOf(page)];
+      const [sentences, link] = [await rows(page).allTextContents(), await linkOf(page)];
       await open(page);
       await open(page, link.slice(link.indexOf('#')));
-      await expect(rows(page)).toHaveText(told);
+      await expect(rows(page)).toHaveText(sentences);
     },
   );
 }

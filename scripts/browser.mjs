@@ -16,16 +16,16 @@ const PLAYWRIGHT = 'node_modules/playwright/cli.js';
 export async function ensureBrowser() {
   const set = process.env.CHROMIUM_PATH;
   if (set !== undefined && set !== '') {
-    const trouble = await whyNot(set);
-    return trouble === null ? { path: set } : { error: `CHROMIUM_PATH is ${set}: ${trouble}` };
+    const problem = await whyNot(set);
+    return problem === null ? { path: set } : { error: `CHROMIUM_PATH is ${set}: ${problem}` };
   }
   /** @type {string[]} */
-  const troubles = [];
+  const problems = [];
   /** @param {string | undefined} path */
   const works = async (path) => {
-    const trouble = await whyNot(path);
-    if (trouble !== null) troubles.push(`${path ?? "Playwright's own"}: ${trouble}`);
-    return trouble === null;
+    const problem = await whyNot(path);
+    if (problem !== null) problems.push(`${path ?? "Playwright's own"}: ${problem}`);
+    return problem === null;
   };
   if (await works(undefined)) return { path: undefined };
   for (const path of SYSTEM) if (existsSync(path) && (await works(path))) return { path };
@@ -45,7 +45,7 @@ export async function ensureBrowser() {
     });
     for (const path of SYSTEM) if (existsSync(path) && (await works(path))) return { path };
   }
-  return { error: `no browser could be had\n${troubles.join('\n')}` };
+  return { error: `no browser could be had\n${problems.join('\n')}` };
 }
 
 /**

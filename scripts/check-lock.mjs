@@ -24,9 +24,9 @@ export function missingFromLock(lock) {
 
 /** @param {Record<string, unknown>} packages @param {string} where @param {string} name */
 function isLocked(packages, where, name) {
-  for (let at = where; ; at = at.slice(0, Math.max(0, at.lastIndexOf('node_modules/') - 1))) {
-    if (`${at === '' ? '' : `${at}/`}node_modules/${name}` in packages) return true;
-    if (at === '') return false;
+  for (let place = where; ; place = place.slice(0, Math.max(0, place.lastIndexOf('node_modules/') - 1))) {
+    if (`${place === '' ? '' : `${place}/`}node_modules/${name}` in packages) return true;
+    if (place === '') return false;
   }
 }
 

@@ -13,8 +13,8 @@ import { buildWith } from './planted/build.mjs';
 const args = process.argv.slice(2);
 /** @param {string} flag @param {string} standard */
 function take(flag, standard) {
-  const at = args.indexOf(flag);
-  return at < 0 ? standard : (args.splice(at, 2)[1] ?? '');
+  const index = args.indexOf(flag);
+  return index < 0 ? standard : (args.splice(index, 2)[1] ?? '');
 }
 const limit = args.includes('--budget') ? '--budget' : '--cpu';
 const [amount, seed] = [take(limit, '120'), take('--seed', '0')];

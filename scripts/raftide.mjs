@@ -63,9 +63,9 @@ function stampOfSources() {
 /** @param {string} folder @param {string} keep */
 function removeOld(folder, keep) {
   for (const name of readdirSync(folder)) {
-    const at = path.join(folder, name);
-    if (name !== keep && Date.now() - statSync(at).mtimeMs > OLD_MS)
-      rmSync(at, { recursive: true, force: true });
+    const place = path.join(folder, name);
+    if (name !== keep && Date.now() - statSync(place).mtimeMs > OLD_MS)
+      rmSync(place, { recursive: true, force: true });
   }
 }
 

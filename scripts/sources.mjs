@@ -17,12 +17,12 @@ const CODE = /\.(ts|tsx|mjs)$/;
 export function listFiles(folder, kind = CODE) {
   /** @type {string[]} */
   const found = [];
-  /** @param {string} at */
-  const visit = (at) => {
-    const entries = readdirSync(path.join(root, at), { withFileTypes: true });
+  /** @param {string} place */
+  const visit = (place) => {
+    const entries = readdirSync(path.join(root, place), { withFileTypes: true });
     entries.sort((a, b) => (a.name < b.name ? -1 : 1));
     for (const entry of entries) {
-      const here = `${at}/${entry.name}`;
+      const here = `${place}/${entry.name}`;
       if (entry.isDirectory()) visit(here);
       else if (kind.test(entry.name)) found.push(here);
     }

@@ -5,7 +5,7 @@ import { expect } from '../helpers.ts';
 import { onAllScreens } from './screens.ts';
 
 /** A caption as it stood on the page. */
-interface Told {
+interface Narration {
   readonly at: number;
   readonly words: string;
 }
@@ -27,13 +27,13 @@ const CAPTIONS_MAX = 60;
 export async function playStory(demo: Demo, scenario: ScenarioDoc, options: StoryOptions): Promise<void> {
   await expect(demo.page.getByRole('heading', { name: scenario.title })).toBeVisible();
 
-  const told: Told[] = [];
+  const reported: Narration[] = [];
   const note = async (words: string) => {
     // The first story is told from its trace, in other words.
     if (scenario.id !== 'a-store-dies') await expect.poll(() => demo.sentence()).toContain(words);
-    told.push({ at: (await demo.raftide.moment()).at, words });
+    reported.push({ at: (await demo.raftide.moment()).at, words });
     if (options.pictures !== null) {
-      const name = path.join(options.pictures, `${scenario.id}-${String(told.length).padStart(2, '0')}`);
+      const name = path.join(options.pictures, `${scenario.id}-${String(reported.length).padStart(2, '0')}`);
       if (options.screens === true) await onAllScreens(demo, name);
       else await demo.picture(`${name}.png`);
     }
@@ -49,10 +49,10 @@ export async function playStory(demo: Demo, scenario: ScenarioDoc, options: Stor
   }
 
   expect(
-    told.map(({ words }) => words),
+    reported.map(({ words }) => words),
     'captions in the order of the story',
   ).toEqual(scenario.beats.map(({ caption }) => caption));
-  expect(told.map(({ at }) => at)).toEqual(told.map(({ at }) => at).toSorted((a, b) => a - b));
+  expect(reported.map(({ at }) => at)).toEqual(reported.map(({ at }) => at).toSorted((a, b) => a - b));
   await expectVerdict(demo, scenario);
 }
 

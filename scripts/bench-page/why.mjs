@@ -13,11 +13,11 @@ async function nextRule() {
   document
     .querySelector('.breaking-foot .btn-ink')
     ?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
-  const told = await when(
+  const reported = await when(
     () => ruleShown() !== former && document.querySelector('.breaking-search, .fork') !== null,
   );
   const drawn = await when(() => document.querySelector('.fork') !== null);
-  return { rule: ruleShown(), headline: told - pressed, diagram: drawn - told };
+  return { rule: ruleShown(), headline: reported - pressed, diagram: drawn - reported };
 }
 
 /** Breaks every rule in turn. @type {import('../bench-page.mjs').Section} */

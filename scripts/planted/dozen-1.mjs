@@ -91,7 +91,7 @@ export const DOZEN_1 = [
   {
     id: 105,
     words: 'an expired asynchronous commit is rolled back without a look at its secondaries',
-    file: 'src/systems/tikv-client/txn/lock-inquiry.ts',
+    file: 'src/systems/tikv-client/txn/lock-resolution.ts',
     right: 'if (secondaries.length === 0) return decide(asked);',
     wrong: 'return decide(asked);',
     source: 'pingcap/tidb#19860',

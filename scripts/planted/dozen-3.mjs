@@ -115,7 +115,7 @@ export const DOZEN_3 = [
   {
     id: 305,
     words: 'a resolver counts a secondary that has answered as one that is locked',
-    file: 'src/systems/tikv-client/txn/lock-inquiry.ts',
+    file: 'src/systems/tikv-client/txn/lock-resolution.ts',
     right: 'before.lock.secondaries.length : answer.locked)',
     wrong: 'before.lock.secondaries.length : 1)',
     source: 'tikv/client-go#1629',

@@ -17,7 +17,7 @@ export async function showCrash(error: unknown, page: Page, base: string): Promi
   const { scenario, keyframeAt } = store.getState();
   const text = error instanceof Error ? error.message : String(error);
   const crash = {
-    trouble: crashKindOf(text),
+    kind: crashKindOf(text),
     error: text,
     link: scenario === null ? base : `${base}#/${scenario.id}?r=${RELEASE_NAME}`,
     keyframeAt,
@@ -46,7 +46,7 @@ export async function restartAfterCrash(
   };
   const own = opener.isAddressLoaded ? work : null;
   // A browser does not retry a module whose fetch has failed, so the page must be reloaded.
-  if (crash?.trouble === 'unfetched' || !(await engine.restart()).ok) {
+  if (crash?.kind === 'unfetched' || !(await engine.restart()).ok) {
     reloadWithRun(own && { ...own, at: Math.floor(cursor), ...nonDefaultDisplayChoices(state) });
     return;
   }
@@ -55,7 +55,7 @@ export async function restartAfterCrash(
   const viewpoint = { at: crash?.keyframeAt ?? 0, selection: null, clicks };
   store.setState({ crash: null });
   // After a crash from a bug in Raftide, do not restore the screen, selection and display choices: one of them may have caused the crash.
-  if (crash?.trouble === 'bug') await opener.open({ ...run, viewpoint });
+  if (crash?.kind === 'bug') await opener.open({ ...run, viewpoint });
   else
     await address.open((visit) =>
       opener.openAddress(

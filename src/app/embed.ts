@@ -129,8 +129,8 @@ function tellMoments(store: UiStore, parent: Window): void {
   let waiting = false;
   store.subscribe(({ shown, shownAt, playing }) => {
     if (shown === null || waiting) return;
-    const told = `${shown.fingerprint}/${Math.round(shownAt)}/${playing}`;
-    if (told === last) return;
+    const state = `${shown.fingerprint}/${Math.round(shownAt)}/${playing}`;
+    if (state === last) return;
     waiting = true;
     setTimeout(() => {
       waiting = false;

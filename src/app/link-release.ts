@@ -7,9 +7,9 @@ import { PublishedSite } from './site.ts';
 export async function warnOfOtherRelease(store: UiStore, { origin, hash }: RunToOpen): Promise<void> {
   const { release = RELEASE_NAME } = origin;
   const sender = release === RELEASE_NAME ? null : { release, link: null };
-  store.setState({ sender, linkNote: sender === null ? null : 'may-differ' });
+  store.setState({ linkRelease: sender, linkNote: sender === null ? null : 'may-differ' });
   if (sender === null || hash === undefined) return;
   const page = (await PublishedSite.find()?.pageOf(release)) ?? null;
-  if (page !== null && store.getState().sender === sender)
-    store.setState({ sender: { release, link: `${page}${hash}` } });
+  if (page !== null && store.getState().linkRelease === sender)
+    store.setState({ linkRelease: { release, link: `${page}${hash}` } });
 }

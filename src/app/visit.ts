@@ -12,7 +12,7 @@ import { tabStorage } from '../ui/storage/storage.ts';
  * What the page showed in one entry of the browser's history when the user left it. It has what no address can: the undo history, the exact
  * moment of a playing run, and the ways back to a lesson, a search or a rule. Plain data, so that it survives a reload.
  */
-export interface Visit extends Pick<UiState, 'screen' | 'playing' | 'huntLeft' | 'ruleLeft'> {
+export interface Visit extends Pick<UiState, 'screen' | 'playing' | 'openedFromHunt' | 'openedFromRule'> {
   readonly history: History;
   /** Null in a lesson that is at one of its stops, which its address names. */
   readonly viewpoint: Viewpoint | null;
@@ -32,14 +32,14 @@ export interface LeftLesson extends Pick<Lesson, 'index'> {
 
 /** Returns the visit that a state of the page is; null while no run is open. */
 export function visitOf(state: UiState, isTouched = true): Visit | null {
-  const { history, screen, playing, huntLeft, ruleLeft, tradeOff } = state;
+  const { history, screen, playing, openedFromHunt, openedFromRule, tradeOff } = state;
   if (history === null) return null;
   const isAtStop = lessonIfOpen(state) !== null && !isUserActingInLesson(state);
   const runner = tradeOff?.runner;
   // A trade-off plot opens its point's run by itself, so it starts from the document that it varies.
   const isStaged = runner?.isStaged(history.present) === true;
   return {
-    ...{ screen, playing, huntLeft, ruleLeft, isTouched },
+    ...{ screen, playing, openedFromHunt, openedFromRule, isTouched },
     history: (isStaged ? undone(history, 0) : null) ?? history,
     viewpoint: isAtStop ? null : { ...viewStateForLink(state), ...runner?.viewpoint },
     lesson: isAtStop ? null : leftLessonOf(state),
@@ -65,7 +65,7 @@ function addressOf({ run, chosen, explainsScreen }: Lesson, state: UiState): Pag
   if (screen.kind === 'path')
     return { kind: 'path', design: screen.design, step: screen.step, viewpoint: NO_VIEWPOINT };
   if (explainsScreen === true) return { kind: 'explain', viewpoint: NO_VIEWPOINT };
-  return { kind: 'run', scenario: run, viewpoint: { ...NO_VIEWPOINT, ...chosen }, print: null };
+  return { kind: 'run', scenario: run, viewpoint: { ...NO_VIEWPOINT, ...chosen }, linkFingerprint: null };
 }
 
 /** How many entries of the browser's history keep their visit. Older ones open from their address alone. */

@@ -32,7 +32,7 @@ export class BitWriter {
 
 /** Reads what a {@link BitWriter} wrote. */
 export class BitReader {
-  private at = 0;
+  private offset = 0;
   private held = 0;
   private count = 0;
 
@@ -41,7 +41,7 @@ export class BitReader {
   /** Returns the next 16 bits without consuming them. */
   peek(): number {
     while (this.count < 16) {
-      this.held |= (this.bytes[this.at++] as number) << this.count;
+      this.held |= (this.bytes[this.offset++] as number) << this.count;
       this.count += 8;
     }
     return this.held & 0xffff;

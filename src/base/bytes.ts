@@ -83,27 +83,27 @@ export class ByteWriter {
 
 /** Reads what a {@link ByteWriter} wrote. */
 export class ByteReader {
-  at: number;
+  offset: number;
   private bytes: Uint8Array;
 
-  constructor(bytes: Uint8Array, at = 0) {
+  constructor(bytes: Uint8Array, offset = 0) {
     this.bytes = bytes;
-    this.at = at;
+    this.offset = offset;
   }
 
-  /** Switches the reader to `bytes`, at offset `at`. */
-  begin(bytes: Uint8Array, at: number): void {
+  /** Switches the reader to `bytes`, at `offset`. */
+  begin(bytes: Uint8Array, offset: number): void {
     this.bytes = bytes;
-    this.at = at;
+    this.offset = offset;
   }
 
   get done(): boolean {
-    return this.at >= this.bytes.length;
+    return this.offset >= this.bytes.length;
   }
 
   byte(): number {
-    assert(this.at < this.bytes.length, 'the bytes end too early');
-    return this.bytes[this.at++] as number;
+    assert(this.offset < this.bytes.length, 'the bytes end too early');
+    return this.bytes[this.offset++] as number;
   }
 
   varint(): number {

@@ -48,7 +48,7 @@ import type { InternTables } from './intern-tables.ts';
 const ALONE = -1;
 
 /**
- * Reads one state, or one record, that `GraphCodec` has written. When a discarded state is being reused, `was` is its value at the same
+ * Reads one state, or one record, that `GraphCodec` has written. When a discarded state is being reused, `previous` is its value at the same
  * position: a class instance is overwritten in place, and an array or plain object is kept if its contents are unchanged.
  */
 export class GraphReader {
@@ -76,16 +76,16 @@ export class GraphReader {
 
   constructor(
     private readonly records: RecordStorage,
-    private readonly vocabulary: InternTables,
+    private readonly tables: InternTables,
     private readonly streams: RngStreamTable,
-    private readonly former: ObjectReuse | null,
+    private readonly reuse: ObjectReuse | null,
   ) {
-    this.column = vocabulary.root;
+    this.column = tables.root;
     this.from = this.column.from;
   }
 
   /** Reads a state: first the table of objects that are referenced more than once, then the root. */
-  state(state: SectionedBytes, was: unknown): unknown {
+  state(state: SectionedBytes, previous: unknown): unknown {
     const from = new ByteReader(state.bytes);
     const places: number[] = [];
     const ids: number[] = [];
@@ -99,8 +99,8 @@ export class GraphReader {
     this.places = places;
     this.ids = ids;
     this.nextPlace = places[0] ?? -1;
-    rewindColumnReaders(this.vocabulary.shapes.columns, state);
-    return this.value(was);
+    rewindColumnReaders(this.tables.shapes.columns, state);
+    return this.value(previous);
   }
 
   /** Reads a record, whose fields are all in one column. */
@@ -115,11 +115,11 @@ export class GraphReader {
     this.from = column.from;
   }
 
-  private value(was: unknown): unknown {
-    return this.valueOf(this.from.byte(), was);
+  private value(previous: unknown): unknown {
+    return this.valueOf(this.from.byte(), previous);
   }
 
-  private valueOf(tag: number, was: unknown): unknown {
+  private valueOf(tag: number, previous: unknown): unknown {
     const { from } = this;
     if (tag >= FIRST_SMALL_INTEGER_TAG) return tag - FIRST_SMALL_INTEGER_TAG;
     if (tag >= FIRST_NEAR_NUMBER_TAG) return this.number(this.recent.named(tag - FIRST_NEAR_NUMBER_TAG));
@@ -143,7 +143,7 @@ export class GraphReader {
       case FLOAT_TAG:
         return from.float64();
       case INTERNED_STRING_TAG:
-        return this.vocabulary.words[from.varint()];
+        return this.tables.words[from.varint()];
       case LATIN1_STRING_TAG:
       case WIDE_STRING_TAG:
         return this.letters(tag);
@@ -152,19 +152,19 @@ export class GraphReader {
       case BACK_REFERENCE_TAG:
         return this.shared.get(from.varint());
       case SHARED_OBJECT_TAG:
-        return this.vocabulary.common[from.varint()];
+        return this.tables.common[from.varint()];
       case INFINITY_TAG:
         return Infinity;
       case FUNCTION_TAG:
-        if (typeof was === 'function') return was;
+        if (typeof previous === 'function') return previous;
         this.isWhole = false;
         return null;
       case OBJECT_TAG:
-        return this.object(was);
+        return this.object(previous);
       case EMPTY_ARRAY_TAG:
-        return this.empty(was);
+        return this.empty(previous);
       default:
-        return this.container(tag, was);
+        return this.container(tag, previous);
     }
   }
 
@@ -178,18 +178,18 @@ export class GraphReader {
   }
 
   /** Deserialises a class instance or a plain object. The method `record` also uses it to read a record. */
-  object(was: unknown): object {
-    const shape = this.vocabulary.shapes.get(this.from.varint());
+  object(previous: unknown): object {
+    const shape = this.tables.shapes.get(this.from.varint());
     const { column } = this;
-    const object = this.fieldsOf(shape, was);
+    const object = this.fieldsOf(shape, previous);
     this.goTo(column);
     return object;
   }
 
-  private fieldsOf(shape: ObjectShape, was: unknown): object {
+  private fieldsOf(shape: ObjectShape, previous: unknown): object {
     const id = this.begin();
-    const former = this.former?.fields(was, shape) ?? null;
-    if (former === null) return this.newFields(shape, was, id);
+    const former = this.reuse?.fields(previous, shape) ?? null;
+    if (former === null) return this.newFields(shape, previous, id);
     if (shape.isFixed)
       return id === ALONE ? this.sameFields(former, shape) : this.newFields(shape, former, id);
     if (id !== ALONE) this.shared.set(id, former);
@@ -205,30 +205,30 @@ export class GraphReader {
   }
 
   /**
-   * Reads an immutable object. Returns `was`, the discarded state's object at this position, if all its fields are unchanged, and otherwise
+   * Reads an immutable object. Returns `previous`, the discarded state's object at this position, if all its fields are unchanged, and otherwise
    * a new object.
    */
-  private sameFields(was: ObjectFields, { proto, keys, columns }: ObjectShape): ObjectFields {
+  private sameFields(previous: ObjectFields, { proto, keys, columns }: ObjectShape): ObjectFields {
     let object: ObjectFields | null = null;
     let i = 0;
-    for (const key in was) {
+    for (const key in previous) {
       this.goTo(columns[i] as SerialisedColumn);
-      const before = was[key];
+      const before = previous[key];
       const value = this.value(before);
       if (object === null && value !== before) {
         object = create(proto);
-        for (let j = 0; j < i; j++) object[keys[j] as string] = was[keys[j] as string];
+        for (let j = 0; j < i; j++) object[keys[j] as string] = previous[keys[j] as string];
       }
       if (object !== null) object[key] = value;
       i++;
     }
-    return object ?? was;
+    return object ?? previous;
   }
 
-  private newFields({ proto, keys, columns }: ObjectShape, was: unknown, id: number): ObjectFields {
+  private newFields({ proto, keys, columns }: ObjectShape, previous: unknown, id: number): ObjectFields {
     const object = create(proto);
     if (id !== ALONE) this.shared.set(id, object);
-    const before = this.former?.fieldsOfOther(was) ?? EMPTY_OBJECT_FIELDS;
+    const before = this.reuse?.fieldsOfOther(previous) ?? EMPTY_OBJECT_FIELDS;
     for (let i = 0; i < keys.length; i++) {
       if (!this.isPlain) this.goTo(columns[i] as SerialisedColumn);
       object[keys[i] as string] = this.value(before[keys[i] as string]);
@@ -236,35 +236,35 @@ export class GraphReader {
     return object;
   }
 
-  private container(tag: number, was: unknown): object {
+  private container(tag: number, previous: unknown): object {
     const length = this.from.varint();
     switch (tag) {
       case ARRAY_TAG:
-        return this.array(length, was);
+        return this.array(length, previous);
       case MAP_TAG:
-        return this.map(length, was);
+        return this.map(length, previous);
       case SET_TAG:
-        return this.set(length, was);
+        return this.set(length, previous);
       case RECORD_LIST_TAG:
-        return this.recordList(length, was);
+        return this.recordList(length, previous);
       case RNG_STREAM_TAG:
-        return this.stream(length, was);
+        return this.stream(length, previous);
       default:
         assert(tag === TYPED_INTEGER_ARRAY_TAG, `no such thing in a state: ${tag}`);
-        return this.integers(length, was);
+        return this.integers(length, previous);
     }
   }
 
-  private empty(was: unknown): unknown[] {
+  private empty(previous: unknown): unknown[] {
     const id = this.begin();
-    const list = this.former?.emptyList(was) ?? [];
+    const list = this.reuse?.emptyList(previous) ?? [];
     if (id !== ALONE) this.shared.set(id, list);
     return list;
   }
 
-  private array(length: number, was: unknown): unknown[] {
+  private array(length: number, previous: unknown): unknown[] {
     const id = this.begin();
-    const former = this.former?.list(was) ?? null;
+    const former = this.reuse?.list(previous) ?? null;
     let list: unknown[] | null = former?.length === length && id === ALONE ? null : [];
     if (id !== ALONE && list !== null) this.shared.set(id, list);
     this.lastRecord = 0;
@@ -280,9 +280,9 @@ export class GraphReader {
     return list ?? (former as unknown[]);
   }
 
-  private recordList(length: number, was: unknown): RecordList<object> {
+  private recordList(length: number, previous: unknown): RecordList<object> {
     const id = this.begin();
-    const list = this.former?.recordList(was) ?? new RecordList<object>();
+    const list = this.reuse?.recordList(previous) ?? new RecordList<object>();
     if (id !== ALONE) this.shared.set(id, list);
     list.become(this.records, length === 0 ? -1 : this.from.byte(), length);
     const { from } = this.column.items;
@@ -294,17 +294,17 @@ export class GraphReader {
     return list;
   }
 
-  private stream(number: number, was: unknown): Rng {
+  private stream(number: number, previous: unknown): Rng {
     const id = this.begin();
-    const stream = this.former?.stream(was) ?? Rng.fromSeed(0);
+    const stream = this.reuse?.stream(previous) ?? Rng.fromSeed(0);
     if (id !== ALONE) this.shared.set(id, stream);
     this.streams.restore(stream, number, this.column.items.from.varint());
     return stream;
   }
 
-  private map(length: number, was: unknown): Map<unknown, unknown> {
+  private map(length: number, previous: unknown): Map<unknown, unknown> {
     const id = this.begin();
-    const former = this.former?.map(was) ?? null;
+    const former = this.reuse?.map(previous) ?? null;
     const { column } = this;
     const map =
       former?.size === length && id === ALONE
@@ -350,9 +350,9 @@ export class GraphReader {
     return map;
   }
 
-  private set(length: number, was: unknown): Set<unknown> {
+  private set(length: number, previous: unknown): Set<unknown> {
     const id = this.begin();
-    const former = id === ALONE ? (this.former?.set(was) ?? null) : null;
+    const former = id === ALONE ? (this.reuse?.set(previous) ?? null) : null;
     const set = new Set<unknown>();
     if (id !== ALONE) this.shared.set(id, set);
     const { column } = this;
@@ -362,9 +362,9 @@ export class GraphReader {
     return former !== null && sameInOrder(former, set) ? former : set;
   }
 
-  private integers(length: number, was: unknown): object {
+  private integers(length: number, previous: unknown): object {
     const kind = must(INTEGER_ARRAY_CLASSES[this.from.byte()], 'kind of array');
-    const list = this.former?.integers(was, kind, length) ?? new kind(length);
+    const list = this.reuse?.integers(previous, kind, length) ?? new kind(length);
     const id = this.begin();
     if (id !== ALONE) this.shared.set(id, list);
     const { from } = this.column.items;

@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { Fingerprint, hash32 } from './hash.ts';
 
 const of = (...values: readonly (number | string)[]): string => {
-  const print = new Fingerprint();
+  const fingerprint = new Fingerprint();
   for (const value of values) {
-    if (typeof value === 'number') print.number(value);
-    else print.string(value);
+    if (typeof value === 'number') fingerprint.number(value);
+    else fingerprint.string(value);
   }
-  return print.hex();
+  return fingerprint.hex();
 };
 
 describe('the fingerprint', () => {
@@ -52,12 +52,12 @@ describe('the fingerprint', () => {
   });
 
   test('a clone rolls on by itself', () => {
-    const print = new Fingerprint();
-    print.number(5);
-    const copy = print.clone();
-    expect(copy.short).toBe(print.short);
+    const fingerprint = new Fingerprint();
+    fingerprint.number(5);
+    const copy = fingerprint.clone();
+    expect(copy.short).toBe(fingerprint.short);
     copy.number(6);
-    expect(print.hex()).toBe(of(5));
+    expect(fingerprint.hex()).toBe(of(5));
     expect(copy.hex()).toBe(of(5, 6));
   });
 

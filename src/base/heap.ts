@@ -113,26 +113,26 @@ export class TimedHeap<T> implements HasNormalisableLayout {
 
   private siftUp(start: number, key: number, tie: number, slot: number): void {
     const { keys, ties, slots } = this;
-    let at = start;
-    while (at > 0) {
-      const parent = (at - 1) >> 2;
+    let index = start;
+    while (index > 0) {
+      const parent = (index - 1) >> 2;
       const parentKey = keys[parent] as number;
       if (parentKey < key || (parentKey === key && (ties[parent] as number) < tie)) break;
-      keys[at] = parentKey;
-      ties[at] = ties[parent] as number;
-      slots[at] = slots[parent] as number;
-      at = parent;
+      keys[index] = parentKey;
+      ties[index] = ties[parent] as number;
+      slots[index] = slots[parent] as number;
+      index = parent;
     }
-    keys[at] = key;
-    ties[at] = tie;
-    slots[at] = slot;
+    keys[index] = key;
+    ties[index] = tie;
+    slots[index] = slot;
   }
 
   private siftDown(key: number, tie: number, slot: number): void {
     const { keys, ties, slots, length } = this;
-    let at = 0;
+    let index = 0;
     for (;;) {
-      const first = at * 4 + 1;
+      const first = index * 4 + 1;
       if (first >= length) break;
       let best = first;
       let bestKey = keys[first] as number;
@@ -147,14 +147,14 @@ export class TimedHeap<T> implements HasNormalisableLayout {
         }
       }
       if (key < bestKey || (key === bestKey && tie < bestTie)) break;
-      keys[at] = bestKey;
-      ties[at] = bestTie;
-      slots[at] = slots[best] as number;
-      at = best;
+      keys[index] = bestKey;
+      ties[index] = bestTie;
+      slots[index] = slots[best] as number;
+      index = best;
     }
-    keys[at] = key;
-    ties[at] = tie;
-    slots[at] = slot;
+    keys[index] = key;
+    ties[index] = tie;
+    slots[index] = slot;
   }
 
   private grow(): void {

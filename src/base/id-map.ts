@@ -10,8 +10,8 @@ export class IdArray<V> {
   }
 
   set(id: number, value: V | undefined): void {
-    const at = Math.floor(id / PAGE);
-    put(put(this.pages, at, this.pages[at] ?? []), id % PAGE, value);
+    const page = Math.floor(id / PAGE);
+    put(put(this.pages, page, this.pages[page] ?? []), id % PAGE, value);
   }
 
   clone(copyOf: (value: V) => V): IdArray<V> {
@@ -24,9 +24,9 @@ export class IdArray<V> {
 }
 
 /** Sets `list[at]`, filling any gap with undefined, because V8 turns an array with many holes into a hash table. */
-function put<T>(list: (T | undefined)[], at: number, value: T): T {
-  while (list.length < at) list.push(undefined);
-  list[at] = value;
+function put<T>(list: (T | undefined)[], index: number, value: T): T {
+  while (list.length < index) list.push(undefined);
+  list[index] = value;
   return value;
 }
 

@@ -77,30 +77,30 @@ export class MatchFinder {
    * Looks for an earlier occurrence of the bytes at `at`; true if copying it is cheaper than literal bytes. `home` is the distance back to
    * the same position in the base that the delta is made against.
    */
-  find(at: number, home: number, recents: RecentDistances): boolean {
+  find(offset: number, home: number, recents: RecentDistances): boolean {
     this.gain = 0;
-    this.offer(at, home, HOME_BITS);
+    this.offer(offset, home, HOME_BITS);
     if (this.gain > 0 && this.length >= LONG) return true;
     for (let i = 0; i < RECENT_DISTANCE_COUNT; i++) {
-      this.offer(at, recents.at(i), RECENT_BITS[i] as number);
+      this.offer(offset, recents.at(i), RECENT_BITS[i] as number);
       if (this.gain > 0 && this.length >= LONG) return true;
     }
-    if (at + HASHED > this.all.length) return this.gain > 0;
-    const slot = this.slotAt(at);
+    if (offset + HASHED > this.all.length) return this.gain > 0;
+    const slot = this.slotAt(offset);
     const place = this.slots[slot] as number;
-    this.slots[slot] = at;
-    if (place >= 0) this.offer(at, at - place, ELSEWHERE_BITS);
+    this.slots[slot] = offset;
+    if (place >= 0) this.offer(offset, offset - place, ELSEWHERE_BITS);
     return this.gain > 0;
   }
 
   /** Returns by how many bytes the match found at `at` extends backwards, but not before `start`. */
-  before(at: number, start: number): number {
+  before(offset: number, start: number): number {
     const { all, distance } = this;
     let count = 0;
     while (
-      at - count > start &&
-      at - count > distance &&
-      all[at - count - 1] === all[at - count - 1 - distance]
+      offset - count > start &&
+      offset - count > distance &&
+      all[offset - count - 1] === all[offset - count - 1 - distance]
     )
       count++;
     return count;
@@ -113,31 +113,31 @@ export class MatchFinder {
 
   private note(from: number, to: number, stride: number): void {
     const end = Math.min(to, this.all.length - HASHED + 1);
-    for (let at = from; at < end; at += stride) this.slots[this.slotAt(at)] = at;
+    for (let offset = from; offset < end; offset += stride) this.slots[this.slotAt(offset)] = offset;
   }
 
-  private offer(at: number, distance: number, bits: number): void {
-    if (distance <= 0 || distance > at) return;
+  private offer(offset: number, distance: number, bits: number): void {
+    if (distance <= 0 || distance > offset) return;
     const { all } = this;
     const { length } = all;
-    let end = at;
+    let end = offset;
     while (end < length && all[end] === all[end - distance]) end++;
-    if (end === at) return;
-    const gain = end - at < LONG ? this.bitsOf(at, end) - bits : ALWAYS + end - at;
+    if (end === offset) return;
+    const gain = end - offset < LONG ? this.bitsOf(offset, end) - bits : ALWAYS + end - offset;
     if (gain <= this.gain) return;
     this.gain = gain;
-    this.length = end - at;
+    this.length = end - offset;
     this.distance = distance;
   }
 
-  private slotAt(at: number): number {
+  private slotAt(offset: number): number {
     const { all } = this;
     const low =
-      (all[at] as number) |
-      ((all[at + 1] as number) << 8) |
-      ((all[at + 2] as number) << 16) |
-      ((all[at + 3] as number) << 24);
-    const high = (all[at + 4] as number) | ((all[at + 5] as number) << 8);
+      (all[offset] as number) |
+      ((all[offset + 1] as number) << 8) |
+      ((all[offset + 2] as number) << 16) |
+      ((all[offset + 3] as number) << 24);
+    const high = (all[offset + 4] as number) | ((all[offset + 5] as number) << 8);
     return Math.imul(Math.imul(low, 0x9e3779b1) ^ high, 0x85ebca6b) >>> (32 - SLOT_BITS);
   }
 }

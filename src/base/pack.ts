@@ -160,25 +160,28 @@ export function unpackDelta(
   const ends = readEnds(from, code, base);
   const places = new Places(base, ends, code);
   const recents = new RecentDistances();
-  let at = start;
+  let offset = start;
   for (;;) {
-    places.goTo(at - start);
-    const copyAt = at + readIntegerOfSymbol(places.code.fresh.read(from), from);
+    places.goTo(offset - start);
+    const copyAt = offset + readIntegerOfSymbol(places.code.fresh.read(from), from);
     assert(copyAt <= all.length, 'more bytes than the whole has');
-    while (at < copyAt) {
-      places.goTo(at - start);
+    while (offset < copyAt) {
+      places.goTo(offset - start);
       const symbol = places.code.byte.read(from);
-      all[at] = places.code.hasSteps ? symbol + places.byteAtHome(all, at) : symbol;
-      at++;
+      all[offset] = places.code.hasSteps ? symbol + places.byteAtHome(all, offset) : symbol;
+      offset++;
     }
-    if (at === all.length) return { bytes: all.subarray(start), ends };
-    places.goTo(at - start);
+    if (offset === all.length) return { bytes: all.subarray(start), ends };
+    places.goTo(offset - start);
     const length = readIntegerOfSymbol(places.code.length.read(from), from);
     const distance = readDistance(from, code, places.home, recents);
     recents.use(distance);
-    assert(distance > 0 && distance <= at && at + length <= all.length, 'a piece lies outside of the whole');
-    copyWithin(all, at, length, distance);
-    at += length;
+    assert(
+      distance > 0 && distance <= offset && offset + length <= all.length,
+      'a piece lies outside of the whole',
+    );
+    copyWithin(all, offset, length, distance);
+    offset += length;
   }
 }
 
@@ -218,26 +221,26 @@ class Places {
   }
 
   /** Returns the byte of the delta's base at the position that corresponds to `at` in the bytes being compressed. */
-  byteAtHome(all: Uint8Array, at: number): number {
-    return this.home > 0 ? (all[at - this.home] as number) : 0;
+  byteAtHome(all: Uint8Array, offset: number): number {
+    return this.home > 0 ? (all[offset - this.home] as number) : 0;
   }
 
   /** Returns the cost in bits of a range as literal bytes, in the current section's code even if the range extends past that section. */
   bitsOf(all: Uint8Array, from: number, to: number): number {
     const { byte: by, hasSteps } = this.code;
     let bits = 0;
-    for (let at = from; at < to; at++) {
-      const byte = all[at] as number;
-      bits += by.bitsOf(hasSteps ? (byte - this.byteAtHome(all, at)) & 0xff : byte);
+    for (let offset = from; offset < to; offset++) {
+      const byte = all[offset] as number;
+      bits += by.bitsOf(hasSteps ? (byte - this.byteAtHome(all, offset)) & 0xff : byte);
     }
     return bits;
   }
 
   /** Moves the cursor forward to offset `at` of the bytes being compressed. */
-  goTo(at: number): void {
-    if (at < this.end) return;
+  goTo(offset: number): void {
+    if (offset < this.end) return;
     const { ends, base } = this;
-    while (at >= (ends[this.section] as number) && this.section < ends.length - 1) this.section++;
+    while (offset >= (ends[this.section] as number) && this.section < ends.length - 1) this.section++;
     this.end = ends[this.section] as number;
     this.code = this.codes.of(this.section);
     const begin = this.section === 0 ? 0 : (ends[this.section - 1] as number);
@@ -255,23 +258,23 @@ function planOf(target: SectionedBytes, base: SectionedBytes, code: DeltaPrefixC
   const recents = new RecentDistances();
   const pieces: Piece[] = [];
   let pending = start;
-  let at = start;
-  while (at < all.length) {
-    places.goTo(at - start);
-    if (!matches.find(at, places.home, recents)) {
-      at++;
+  let offset = start;
+  while (offset < all.length) {
+    places.goTo(offset - start);
+    if (!matches.find(offset, places.home, recents)) {
+      offset++;
       continue;
     }
     const { distance } = matches;
-    const before = matches.before(at, pending);
-    const end = at + matches.length;
-    pieces.push({ fresh: at - before - pending, length: end - at + before, distance });
+    const before = matches.before(offset, pending);
+    const end = offset + matches.length;
+    pieces.push({ fresh: offset - before - pending, length: end - offset + before, distance });
     recents.use(distance);
-    matches.copied(at, end);
-    at = end;
+    matches.copied(offset, end);
+    offset = end;
     pending = end;
   }
-  pieces.push({ fresh: at - pending, length: 0, distance: 0 });
+  pieces.push({ fresh: offset - pending, length: 0, distance: 0 });
   return { pieces, all, code };
 }
 
@@ -285,26 +288,26 @@ function visit(
   visitEnds(target, base, visitor);
   const places = new Places(base, target.ends, code);
   const recents = new RecentDistances();
-  let at = 0;
+  let offset = 0;
   for (const { fresh, length, distance } of pieces) {
-    places.goTo(at);
+    places.goTo(offset);
     visitor.fresh(places.section, fresh);
-    for (const end = at + fresh; at < end; at++) {
-      places.goTo(at);
-      const byte = target.bytes[at] as number;
-      visitor.byte(places.section, byte, (byte - places.byteAtHome(all, start + at)) & 0xff);
+    for (const end = offset + fresh; offset < end; offset++) {
+      places.goTo(offset);
+      const byte = target.bytes[offset] as number;
+      visitor.byte(places.section, byte, (byte - places.byteAtHome(all, start + offset)) & 0xff);
     }
     if (length === 0) return;
-    places.goTo(at);
+    places.goTo(offset);
     const { section, home } = places;
     visitor.length(section, length);
     const recent = recents.find(distance);
     if (distance === home) visitor.distance(SAME_OFFSET_COPY_SYMBOL, 0);
     else if (recent < RECENT_DISTANCE_COUNT) visitor.distance(FIRST_RECENT_COPY_SYMBOL + recent, 0);
-    else if (distance <= at) visitor.distance(FIRST_TARGET_COPY_SYMBOL, distance);
+    else if (distance <= offset) visitor.distance(FIRST_TARGET_COPY_SYMBOL, distance);
     else visitor.distance(FIRST_BASE_COPY_SYMBOL, zigzagEncode(distance - home));
     recents.use(distance);
-    at += length;
+    offset += length;
   }
 }
 
@@ -351,8 +354,8 @@ function sizeOf(of: SectionedBytes, section: number): number {
 }
 
 /** Copies `length` bytes from `distance` back. Goes byte by byte if the copy is short or overlaps its source. */
-function copyWithin(bytes: Uint8Array, at: number, length: number, distance: number): void {
+function copyWithin(bytes: Uint8Array, offset: number, length: number, distance: number): void {
   if (length < 48 || distance < length)
-    for (let i = at; i < at + length; i++) bytes[i] = bytes[i - distance] as number;
-  else bytes.copyWithin(at, at - distance, at - distance + length);
+    for (let i = offset; i < offset + length; i++) bytes[i] = bytes[i - distance] as number;
+  else bytes.copyWithin(offset, offset - distance, offset - distance + length);
 }

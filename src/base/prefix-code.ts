@@ -43,8 +43,8 @@ export class PrefixCode {
       const word = words[symbol] as number;
       if (length > QUICK_BITS) longer.set((word << LENGTH_BITS) | length, symbol);
       else if (length > 0)
-        for (let at = word; at < table.length; at += 1 << length)
-          table[at] = (symbol << LENGTH_BITS) | length;
+        for (let index = word; index < table.length; index += 1 << length)
+          table[index] = (symbol << LENGTH_BITS) | length;
     }
     this.longer = longer.size > 0 ? longer : null;
   }

@@ -48,16 +48,16 @@ export class RecordList<T extends object> {
   }
 
   at(place: number): T | undefined {
-    const at = this.head + place;
-    return this.items[at] ?? this.fetch(at);
+    const index = this.head + place;
+    return this.items[index] ?? this.fetch(index);
   }
 
   /** Returns the items at `[from, to)`. */
   slice(from: number, to: number): T[] {
     const end = this.head + to;
     if (to - from === 1) return [this.at(from) as T];
-    for (let at = this.head + from; at < end && at < this.ids.length; at++)
-      if (this.items[at] === null) this.fetch(at);
+    for (let index = this.head + from; index < end && index < this.ids.length; index++)
+      if (this.items[index] === null) this.fetch(index);
     return this.items.slice(this.head + from, end) as T[];
   }
 
@@ -104,9 +104,9 @@ export class RecordList<T extends object> {
   number(keeper: RecordStorage, find: (item: T) => RecordRef): void {
     if (this.keeper !== keeper) this.copyFrom(this.head, keeper);
     const { items, ids } = this;
-    for (let at = ids.length; at < items.length; at++) {
-      const { id, kind } = find(items[at] as T);
-      assert(at === 0 || kind === this.kind, 'records of several kinds in one list');
+    for (let index = ids.length; index < items.length; index++) {
+      const { id, kind } = find(items[index] as T);
+      assert(index === 0 || kind === this.kind, 'records of several kinds in one list');
       this.kind = kind;
       ids.push(id);
     }
@@ -138,11 +138,11 @@ export class RecordList<T extends object> {
   }
 
   /** Loads an item from the record store and caches it in `items`, where clones may see it too. */
-  private fetch(at: number): T | undefined {
-    const id = this.ids[at];
+  private fetch(index: number): T | undefined {
+    const id = this.ids[index];
     if (id === undefined || this.keeper === null) return undefined;
     const item = this.keeper.get(id, this.kind) as T;
-    this.items[at] = item;
+    this.items[index] = item;
     return item;
   }
 

@@ -84,26 +84,26 @@ export class Rng {
     for (let left = this.fork(`reroll/${salt}`).between(1, REROLL_DRAWS_MAX); left > 0; left--) this.next();
   }
 
-  /** Saves the stream's state as {@link RNG_STATE_WORDS} words, starting at index `at`. */
-  save(words: Int32Array, at: number): void {
-    words[at] = this.s0;
-    words[at + 1] = this.s1;
-    words[at + 2] = this.s2;
-    words[at + 3] = this.counter;
+  /** Saves the stream's state as {@link RNG_STATE_WORDS} words, starting at `offset`. */
+  save(words: Int32Array, offset: number): void {
+    words[offset] = this.s0;
+    words[offset + 1] = this.s1;
+    words[offset + 2] = this.s2;
+    words[offset + 3] = this.counter;
   }
 
-  /** Restores the state that was saved at index `at`, and then advances by `draws` draws. */
-  restore(words: Int32Array, at: number, draws: number): void {
-    this.s0 = words[at] as number;
-    this.s1 = words[at + 1] as number;
-    this.s2 = words[at + 2] as number;
-    this.counter = words[at + 3] as number;
+  /** Restores the state that was saved at `offset`, and then advances by `draws` draws. */
+  restore(words: Int32Array, offset: number, draws: number): void {
+    this.s0 = words[offset] as number;
+    this.s1 = words[offset + 1] as number;
+    this.s2 = words[offset + 2] as number;
+    this.counter = words[offset + 3] as number;
     for (let i = 0; i < draws; i++) this.next();
   }
 
-  /** Returns the number of draws since the stream's state was saved at index `at`. */
-  drawsSince(words: Int32Array, at: number): number {
-    const draws = (this.counter - (words[at + 3] as number)) | 0;
+  /** Returns the number of draws since the stream's state was saved at `offset`. */
+  drawsSince(words: Int32Array, offset: number): number {
+    const draws = (this.counter - (words[offset + 3] as number)) | 0;
     assert(draws >= 0, 'a stream stands before where it was saved');
     return draws;
   }

@@ -97,11 +97,11 @@ export class StringPool extends SharedAcrossCopies {
 function writeText(text: string, out: ByteWriter): void {
   const isWide = hasNonLatin1Chars(text);
   out.varint(text.length * 2 + (isWide ? 1 : 0));
-  for (let at = 0; at < text.length;) {
-    const run = nextRun(text, at);
-    out.varint(run.start - at);
-    writeChars(text, at, run.start, isWide, out);
-    at = run.end;
+  for (let offset = 0; offset < text.length;) {
+    const run = nextRun(text, offset);
+    out.varint(run.start - offset);
+    writeChars(text, offset, run.start, isWide, out);
+    offset = run.end;
     if (run.start === run.end) return;
     out.varint(run.end - run.start);
     writeChars(text, run.start, run.start + 1, isWide, out);
@@ -111,10 +111,10 @@ function writeText(text: string, out: ByteWriter): void {
 /** Finds the first run of at least `RUN_MIN` equal characters from `from` on. Without one, returns an empty range at the end of the text. */
 function nextRun(text: string, from: number): { readonly start: number; readonly end: number } {
   let start = from;
-  for (let at = from + 1; at <= text.length; at++) {
-    if (at < text.length && text.charCodeAt(at) === text.charCodeAt(start)) continue;
-    if (at - start >= RUN_MIN) return { start, end: at };
-    start = at;
+  for (let offset = from + 1; offset <= text.length; offset++) {
+    if (offset < text.length && text.charCodeAt(offset) === text.charCodeAt(start)) continue;
+    if (offset - start >= RUN_MIN) return { start, end: offset };
+    start = offset;
   }
   return { start: text.length, end: text.length };
 }

@@ -1,5 +1,5 @@
 import { assert } from '../base/assert.ts';
-import { SharedCheckState } from './basis/shared-state.ts';
+import { SharedCheckState } from './shared/shared-state.ts';
 import type { Check, CheckSpec } from './check.ts';
 import { COMMON_CHECKS } from './common.ts';
 import { TXN_CHECKS } from './txn/index.ts';
@@ -7,10 +7,10 @@ import { safeTsSoundCheck } from './txn/safe-ts-sound.ts';
 import { SCHEMA_CHECKS } from './schemas/index.ts';
 import { STREAM_CHECKS } from './streaming/index.ts';
 
-export { SharedCheckState } from './basis/shared-state.ts';
-export { CopyOnWriteNumbers } from './basis/copy-on-write.ts';
-export type { RegionColumn, RegionStateTable } from './basis/region-state-table.ts';
-export type { KeyIdTable } from './basis/key-table.ts';
+export { SharedCheckState } from './shared/shared-state.ts';
+export { CopyOnWriteNumbers } from './shared/copy-on-write.ts';
+export type { RegionColumn, RegionStateTable } from './shared/region-state-table.ts';
+export type { KeyIdTable } from './shared/key-table.ts';
 export type {
   TargetBacklog,
   Check,
@@ -45,6 +45,6 @@ export function checksNamed(ids: readonly string[]): readonly CheckSpec[] {
 }
 
 /** Fresh checks for one run, all or those named, in the order of {@link CHECKS}. Ids must exist. */
-export function createChecks(ids?: readonly string[], basis = new SharedCheckState()): Check[] {
-  return (ids === undefined ? CHECKS : checksNamed(ids)).map((spec) => spec.create(basis));
+export function createChecks(ids?: readonly string[], shared = new SharedCheckState()): Check[] {
+  return (ids === undefined ? CHECKS : checksNamed(ids)).map((spec) => spec.create(shared));
 }

@@ -5,7 +5,7 @@ import type { Ts } from '../model/ts.ts';
 import type { ClientFailure } from '../model/words/clients.ts';
 import { english } from '../model/words/index.ts';
 import { formatStatement } from '../model/words/statement.ts';
-import { SharedCheckState } from './basis/shared-state.ts';
+import { SharedCheckState } from './shared/shared-state.ts';
 import type { Check, CheckSpec, Violation } from './check.ts';
 
 /** Optional fields that override the defaults of a proposed write. */
@@ -436,17 +436,17 @@ export interface CheckResult {
 export function runCheck(
   spec: CheckSpec,
   trace: TraceBuilder,
-  newBasis = () => new SharedCheckState(),
+  newSharedState = () => new SharedCheckState(),
 ): CheckResult {
   const records = [...trace.records, endOf(trace)];
-  const straight = fold(spec.create(newBasis()), records);
+  const straight = fold(spec.create(newSharedState()), records);
   for (const part of [0, 1, 2]) {
     const cut = Math.floor((records.length * (part + 1)) / 4);
-    const basis = newBasis();
-    const before = spec.create(basis);
+    const shared = newSharedState();
+    const before = spec.create(shared);
     const violations: Violation[] = [];
     for (const record of records.slice(0, cut)) before.observe(record, (found) => violations.push(found));
-    const copy = before.clone(basis.clone());
+    const copy = before.clone(shared.clone());
     const fromCopy = fold(copy, records.slice(cut), violations);
     const fromOriginal = fold(before, records.slice(cut), violations);
     for (const other of [fromCopy, fromOriginal]) {

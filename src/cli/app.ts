@@ -16,17 +16,17 @@ import { version } from './version.ts';
  * Runs the command line `argv` and returns the exit code. Bad input prints one line on stderr; only a bug in Raftide itself prints a stack
  * trace.
  */
-export async function runCli(argv: readonly string[], machine: Io, parts: CliDependencies): Promise<number> {
+export async function runCli(argv: readonly string[], machine: Io, deps: CliDependencies): Promise<number> {
   const io = sanitizedIo(machine);
   try {
-    return await dispatch(argv, io, parts);
+    return await dispatch(argv, io, deps);
   } catch (error) {
     if (error instanceof OutputError) return bad(io, error.message);
     throw error;
   }
 }
 
-async function dispatch(argv: readonly string[], io: Io, parts: CliDependencies): Promise<number> {
+async function dispatch(argv: readonly string[], io: Io, deps: CliDependencies): Promise<number> {
   const [name, ...rest] = argv;
   if (name === undefined) return bad(io, 'a command is missing; try help');
   if (name === '--version') return print(io, `${version()}\n`);
@@ -39,12 +39,12 @@ async function dispatch(argv: readonly string[], io: Io, parts: CliDependencies)
   const args = parseCommand(command, rest);
   if (!args.ok) return bad(io, args.error);
   try {
-    const result = await command.run(args.value, io, parts);
+    const result = await command.run(args.value, io, deps);
     if (typeof result === 'number') return result;
     return result.ok ? result.value : bad(io, result.error);
   } catch (error) {
     if (error instanceof OutputError) throw error;
-    return await bug(error, name, args.value, io, parts);
+    return await bug(error, name, args.value, io, deps);
   }
 }
 
@@ -65,13 +65,7 @@ function bad(io: Io, line: string): number {
 }
 
 /** Reports a bug in Raftide itself, with its stack trace. If the scenario of the first argument has the same bug, adds a link to its run. */
-async function bug(
-  error: unknown,
-  name: string,
-  args: Args,
-  io: Io,
-  parts: CliDependencies,
-): Promise<number> {
+async function bug(error: unknown, name: string, args: Args, io: Io, deps: CliDependencies): Promise<number> {
   const what = error instanceof Error ? (error.stack ?? error.message) : String(error);
   const whose = error instanceof AssertionError ? 'the simulator is wrong here' : 'unexpected failure';
   io.err(`raftide: ${whose} (${name} ${args.positional.join(' ')}): ${what}\n`);
@@ -79,7 +73,7 @@ async function bug(
   if (source?.ok !== true) return EXIT_FAILED;
   const { scenario, viewpoint } = source.value;
   const play = () => {
-    const built = parts.createEngine(scenario, { history: false });
+    const built = deps.createEngine(scenario, { history: false });
     if (built.ok) built.value.advance(scenario.untilUs);
   };
   const link = throwsAgain(error, play) ? await writeAddress(runAddress(scenario, viewpoint)) : null;

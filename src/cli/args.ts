@@ -79,8 +79,8 @@ export function withoutFlag(args: Args, hidden: string): Args {
  */
 export function asksForHelp(argv: readonly string[], flags: FlagsByName): boolean {
   if (argv.includes('--help')) return true;
-  const at = argv.findIndex((word, i) => word === '-h' && flags[argv[i - 1] ?? '']?.value === undefined);
-  return at >= 0 && !argv.slice(0, at).includes('--');
+  const index = argv.findIndex((word, i) => word === '-h' && flags[argv[i - 1] ?? '']?.value === undefined);
+  return index >= 0 && !argv.slice(0, index).includes('--');
 }
 
 /** Turns those of `flags` that were given back into command-line arguments. */

@@ -311,8 +311,8 @@ describe('a link that another model was made with', () => {
   const sent = { ...other, seed: 3 };
 
   test('is said when it is run, with the moment; only when the run is the one of the link', async () => {
-    const print = linkFingerprintOf(other, 1_000_000, { createEngine });
-    const encoded = await encodeLink(sent, { at: 1_000_000, selection: null }, print);
+    const fingerprint = linkFingerprintOf(other, 1_000_000, { createEngine });
+    const encoded = await encodeLink(sent, { at: 1_000_000, selection: null }, fingerprint);
     const link = encoded.ok ? encoded.value : encoded.error;
     const opened = await cli(['open', link, '--until', '2s'], { real: true });
     expect(opened.code).toBe(0);
@@ -331,7 +331,7 @@ describe('a link that another model was made with', () => {
     for (const flags of [[], ['--do', 'at=500ms kill process=store-1']]) {
       const made = await cli(['url', 'first-light', '--seed', '3', '--at', '1s', ...flags], { real: true });
       const link = await decodeLink(made.out.trimEnd());
-      expect(link.ok && link.value.origin.print?.steps).toBe(10);
+      expect(link.ok && link.value.origin.linkFingerprint?.steps).toBe(10);
       const opened = await cli(['open', made.out.trimEnd(), '--until', '2s'], { real: true });
       expect(opened).toMatchObject({ code: 0, err: '' });
     }

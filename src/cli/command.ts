@@ -24,7 +24,7 @@ export interface CliCommand {
   readonly flags: FlagsByName;
   /** An example invocation, as typed in a shell after `raftide`. */
   readonly example: string;
-  run(args: Args, io: Io, parts: CliDependencies): number | Result<number> | Promise<number | Result<number>>;
+  run(args: Args, io: Io, deps: CliDependencies): number | Result<number> | Promise<number | Result<number>>;
 }
 
 /** The usage fields of a command that takes only flags. */

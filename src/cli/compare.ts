@@ -54,7 +54,7 @@ const VARIANT_FLAGS: FlagsByName = {
 };
 
 /** Runs two variants of one scenario and seed, and prints the verdict and their reports' metrics side by side. */
-async function compare(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
+async function compare(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
   const ofA = await loadVariant('a', args, io);
   if (!ofA.ok) return ofA;
   const ofB = await loadVariant('b', args, io);
@@ -62,7 +62,7 @@ async function compare(args: Args, io: Io, parts: CliDependencies): Promise<Resu
   const sides: (ComparedVariant & { readonly run: ComparedRun })[] = [];
   for (const [i, scenario] of withRoomForEachOther(ofA.value, ofB.value).entries()) {
     const flag = i === 0 ? '--a' : '--b';
-    const report = await runScenario(scenario, parts, io, {
+    const report = await runScenario(scenario, deps, io, {
       progress: io.errIsTerminal || args.has('--progress'),
     });
     if (!report.ok) return fail(`${flag}: ${report.error}`);
@@ -71,7 +71,7 @@ async function compare(args: Args, io: Io, parts: CliDependencies): Promise<Resu
   const [a, b] = sides;
   if (a === undefined || b === undefined) return fail('compare: two variants are needed');
   const measured: FigureValues[] = [];
-  const effects = parts.effectsBetween(a.run, b.run, (figures) => measured.push(...figures));
+  const effects = deps.effectsBetween(a.run, b.run, (figures) => measured.push(...figures));
   if (!effects.ok) return effects;
   const report = compareReport(a, b, effects.value);
   const isTooSoon = endsTooSoonAfterDivergence(a.run.scenario, b.run.scenario, b.report.outcome);

@@ -21,7 +21,7 @@ export type HeadlessEngine = Pick<
   | 'inspect'
   | 'report'
   | 'spaceTime'
-  | 'print'
+  | 'linkFingerprint'
   | 'differsFrom'
   | 'written'
   | 'clientHistory'

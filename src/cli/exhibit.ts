@@ -64,17 +64,17 @@ interface Exhibit {
 type Listener = (seed: number, shown: RuleOffRunResult) => void;
 
 /** Runs each protocol rule's story with the rule on and off, on many seeds, to show that the rule is both needed and enough. */
-async function exhibit(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
+async function exhibit(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
   const seeds = readSeeds(args.value('--seeds') ?? STANDARD_SEEDS);
   if (!seeds.ok) return seeds;
-  const jobs = readJobsFlag(args.value('--jobs'), parts.cpus);
+  const jobs = readJobsFlag(args.value('--jobs'), deps.cpus);
   if (!jobs.ok) return jobs;
   const rules = readRules(args.positional);
   if (!rules.ok) return rules;
 
   const exhibits: Exhibit[] = [];
   const tasks: RuleDemonstrationTask[] = [];
-  const hear: Listener[] = [];
+  const listeners: Listener[] = [];
   /** The results with the rule on, by story. Several rules share a story, which then runs only once for each seed. */
   const shared = new Map<string, Exhibit['on']>();
   for (const rule of rules.value) {
@@ -91,7 +91,7 @@ async function exhibit(args: Args, io: Io, parts: CliDependencies): Promise<Resu
     for (let seed = seeds.value.from; seed <= seeds.value.to; seed++) {
       if (known === undefined) {
         tasks.push({ kind: 'exhibit', scenario: { ...scenarios.value.on, seed }, wanted: [] });
-        hear.push((at, { violated: checks }) => {
+        listeners.push((at, { violated: checks }) => {
           on.runs++;
           // If the rule's story runs with a deliberate defect (`given`), that defect violates other checks too, so only the rule's own
           // checks count.
@@ -100,8 +100,8 @@ async function exhibit(args: Args, io: Io, parts: CliDependencies): Promise<Resu
         });
       }
       tasks.push({ kind: 'exhibit', scenario: { ...scenarios.value.off, seed }, wanted: rule.guards });
-      hear.push((at, { violated: checks, trouble }) => {
-        if (trouble !== null) degraded.push({ seed: at, words: trouble });
+      listeners.push((at, { violated: checks, problem: error }) => {
+        if (error !== null) degraded.push({ seed: at, words: error });
         off.runs++;
         if (!rule.guards.some((guard) => checks.includes(guard))) off.missed.push(at);
         for (const check of checks) off.by[check] = (off.by[check] ?? 0) + 1;
@@ -110,7 +110,7 @@ async function exhibit(args: Args, io: Io, parts: CliDependencies): Promise<Resu
   }
   const violated = () => [...shared.values()].reduce((sum, on) => sum + on.violated.length, 0);
   const counter = counterOf(args, io, tasks.length);
-  const problem = await runAll(tasks, jobs.value, parts, hear, (done) => counter.show(done, violated()));
+  const problem = await runAll(tasks, jobs.value, deps, listeners, (done) => counter.show(done, violated()));
   counter.clear();
   if (problem !== null) return fail(problem);
   const good = exhibits.every(isGood);
@@ -137,18 +137,18 @@ function counterOf(args: Args, io: Io, all: number): ProgressCounter {
 async function runAll(
   tasks: readonly RuleDemonstrationTask[],
   jobs: number,
-  parts: CliDependencies,
-  hear: readonly Listener[],
+  deps: CliDependencies,
+  listeners: readonly Listener[],
   note: (done: number) => void,
 ): Promise<string | null> {
   let problem: string | null = null;
   let done = 0;
-  await parts.runTasks(tasks, jobs, (answer: RuleDemonstrationResult) => {
+  await deps.runTasks(tasks, jobs, (answer: RuleDemonstrationResult) => {
     if (!answer.ok) {
       problem = answer.error;
       return false;
     }
-    hear[done]?.(tasks[done]?.scenario.seed ?? 0, answer.value);
+    listeners[done]?.(tasks[done]?.scenario.seed ?? 0, answer.value);
     note(++done);
     return true;
   });

@@ -46,7 +46,7 @@ test.each([
 });
 
 test('a plan hides nothing that is broken or at risk already', async () => {
-  const troubles = async (...words: string[]): Promise<string[]> => {
+  const problems = async (...words: string[]): Promise<string[]> => {
     const { sections } = JSON.parse((await inspect('dump', '--json', ...words)).out) as InspectReport;
     return sections
       .flatMap(({ topic, facts }) => (topic === 'plan' ? [] : facts))
@@ -54,9 +54,9 @@ test('a plan hides nothing that is broken or at risk already', async () => {
         state === 'broken' || state === 'risk' ? `${state} ${said}` : [],
       );
   };
-  const today = await troubles();
+  const today = await problems();
   expect(today.filter((each) => each.startsWith('risk')).length).toBeGreaterThan(1);
-  expect(await troubles('--plan', 'restart')).toEqual(today);
+  expect(await problems('--plan', 'restart')).toEqual(today);
 });
 
 test.each([undefined, '1970-01-01T00:00:00Z'])(

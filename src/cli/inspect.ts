@@ -76,9 +76,9 @@ async function inspectAndPrint(
   names: readonly string[],
   wanted: Omit<InspectTask, 'kind' | 'files'>,
   io: Io,
-  parts: CliDependencies,
+  deps: CliDependencies,
 ): Promise<Result<number>> {
-  const { heapBytes } = parts;
+  const { heapBytes } = deps;
   const files = await readLargeFiles(names, { fileBytes: TEXT_BYTES_MAX, heapBytes }, io);
   if (!files.ok) return files;
   const task: InspectTask = { kind: 'inspect', files: files.value, ...wanted };
@@ -87,7 +87,7 @@ async function inspectAndPrint(
   const answer =
     bytes * HEAP_PER_BYTE_MAX <= heapBytes
       ? runInspectTask(task)
-      : await parts.inFreshThread(task).catch((error: unknown) => {
+      : await deps.inFreshThread(task).catch((error: unknown) => {
           if (!isOutOfMemory(error)) throw error;
           return fail(heapTooSmallMessage(names, heapBytes));
         });
@@ -127,7 +127,7 @@ function asDocument(imported: ImportedCluster, keepNames: boolean, plan?: Cluste
 }
 
 /** Prints the findings in a real cluster's output. The command succeeds even if that cluster is broken. */
-async function inspectCommand(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
+async function inspectCommand(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
   const price = args.value('--price') ?? String(USD_PER_GB);
   if (!/^\d{0,6}\.?\d{1,6}$/.test(price))
     return fail(`--price: expected dollars a GB, such as 0.02, got ${JSON.stringify(price)}`);
@@ -136,7 +136,7 @@ async function inspectCommand(args: Args, io: Io, parts: CliDependencies): Promi
     ? { as: 'document', keepNames: args.has('--keep-names') }
     : { as: args.has('--json') ? 'json' : 'text', price: Number(price) };
   const wanted = { zoneLabel: args.value('--zone-label'), plan: args.value('--plan'), prints };
-  return inspectAndPrint(args.positional, wanted, io, parts);
+  return inspectAndPrint(args.positional, wanted, io, deps);
 }
 
 function asText({ summary, problems, sections, plan }: InspectReport): string {

@@ -63,15 +63,15 @@ export const LAYOUTS_COMMAND: CliCommand = {
   run: layouts,
 };
 
-async function layouts(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
+async function layouts(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
   const plan = await readPlan(args, io);
   if (!plan.ok) return plan;
-  const jobs = readJobsFlag(args.value('--jobs'), parts.cpus);
+  const jobs = readJobsFlag(args.value('--jobs'), deps.cpus);
   if (!jobs.ok) return jobs;
   const results = await runLayouts(
     plan.value,
     jobs.value,
-    parts,
+    deps,
     (all) => new ProgressCounter(io, io.errIsTerminal || args.has('--progress'), all, 'runs'),
   );
   if (!results.ok) return results;
@@ -86,14 +86,14 @@ async function layouts(args: Args, io: Io, parts: CliDependencies): Promise<Resu
 export async function runLayouts(
   plan: LayoutsPlan,
   threads: number,
-  parts: CliDependencies,
+  deps: CliDependencies,
   counterOf: (all: number) => ProgressCounter,
 ): Promise<Result<LayoutResults>> {
   const jobs = layoutJobsOfPlan(plan);
   const results = new LayoutResults(plan);
   const counter = counterOf(jobs.length);
   const heard = { done: 0, violated: 0, added: ok(null) as Result<null> };
-  await parts.runTasks(
+  await deps.runTasks(
     jobs.map((job) => ({ kind: 'layout', job }) as const),
     threads,
     (answer) => {

@@ -23,7 +23,7 @@ export function linkFingerprintOf(
     if (!built.ok) return null;
     const until = at ?? BEGINNING_US;
     built.value.advance(until, ITEMS_MAX);
-    return built.value.print(until);
+    return built.value.linkFingerprint(until);
   } catch {
     // If the simulator hits a bug, the link is needed all the more, so go on without a fingerprint.
     return null;

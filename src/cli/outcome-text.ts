@@ -169,7 +169,7 @@ function outageOf({ service, atMs }: Outcome): string | null {
     : `the run ends in an outage: no service for ${keysOf(gap)} in its last ${length}`;
 }
 
-function harmParts({ wrong, wrongTables, lost }: Delivery): string[] {
+function lossParts({ wrong, wrongTables, lost }: Delivery): string[] {
   return [
     ...(wrong > 0 ? [`${countWithNoun(wrong, 'key')} wrong`] : []),
     ...(wrongTables === undefined ? [] : [`${wrongTables.join(' and ')} unlike upstream`]),
@@ -191,7 +191,7 @@ function deliveryLine(each: Delivery): string {
     ...(overtaken === undefined
       ? []
       : [`${countWithNoun(overtaken, 'key')} behind the checkpoint after a scan`]),
-    ...harmParts(each),
+    ...lossParts(each),
     ...(hasError ? [`in error${since}`] : []),
     ...(restarts > 0 ? [countWithNoun(restarts, 'restart')] : []),
   ];
@@ -207,7 +207,7 @@ export function resultLine(outcome: Outcome): string {
       return `NOT ok: ${safety.violated.join(', ')} violated`;
     case 'degraded':
       return withSilence(
-        `degraded: ${safety.excused === undefined ? 'no guarantee was broken, but' : 'only guarantees that had been given up were broken, and'} ${troublesOf(outcome).join(', and ')}`,
+        `degraded: ${safety.excused === undefined ? 'no guarantee was broken, but' : 'only guarantees that had been given up were broken, and'} ${problemsOf(outcome).join(', and ')}`,
         ', and ',
       );
     case 'unjudged':
@@ -223,7 +223,7 @@ export function resultLine(outcome: Outcome): string {
   }
 }
 
-function troublesOf({ service, reads, delivery, damage, lost, atMs }: Outcome): string[] {
+function problemsOf({ service, reads, delivery, damage, lost, atMs }: Outcome): string[] {
   const { failed, waiting, stalled, blockedThreads, gaps } = service;
   const failedReads = service.failedReads + (reads?.failed ?? 0);
   const { stuck: stuckReads, stopped: stoppedReaders } = reads ?? { stuck: 0, stopped: 0 };
@@ -235,8 +235,8 @@ function troublesOf({ service, reads, delivery, damage, lost, atMs }: Outcome): 
     : `there has been no service for ${formatRoundedMs(longestMs)}`;
   const views = delivery.filter((each) => each.kind === 'view' && isDeliveryStuck(each));
   const loss = lost > 0 ? 'lost' : 'damaged';
-  const harm = damage.some(isDisasterDataLoss) ? 'lost in the disaster' : loss;
-  const troubles = [
+  const lossWords = damage.some(isDisasterDataLoss) ? 'lost in the disaster' : loss;
+  const problems = [
     stalled && stall,
     failed > 0 && `${countWithNoun(failed, 'write')} failed`,
     failedReads > 0 && `${countWithNoun(failedReads, 'read')} failed`,
@@ -251,9 +251,9 @@ function troublesOf({ service, reads, delivery, damage, lost, atMs }: Outcome): 
     ...delivery.map(
       ({ id, wrong }) => wrong > 0 && `the target of ${id} has ${countWithNoun(wrong, 'wrong key')}`,
     ),
-    damage.length > 0 && `data was ${harm} (see above)`,
+    damage.length > 0 && `data was ${lossWords} (see above)`,
   ];
-  return troubles.filter((trouble) => trouble !== false);
+  return problems.filter((problem) => problem !== false);
 }
 
 function stuckText({ id, state, lagMs, sinceMs }: Delivery): string {

@@ -7,7 +7,7 @@ import { runCli } from './app.ts';
 import { describeRecord } from './describe.ts';
 import type { CliDependencies } from './dependencies.ts';
 
-const parts: CliDependencies = {
+const deps: CliDependencies = {
   createEngine,
   effectsBetween: differencesBetweenRuns,
   checks: CHECKS,
@@ -54,7 +54,7 @@ test('the expression is told to whoever runs the command', async () => {
     '--kinds',
     'raft.role-changed',
   ];
-  expect(await runCli(argv, io, parts)).toBe(0);
+  expect(await runCli(argv, io, deps)).toBe(0);
   expect(err).toBe(`parse it with: ${SHIVIZ_REGEX}\n`);
   expect(
     out

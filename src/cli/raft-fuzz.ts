@@ -45,17 +45,22 @@ export const RAFT_FUZZ_COMMAND: CliCommand = {
  * Runs random histories of the Raft core under every fault that it must survive. Each is checked at every step, then healed and required to
  * make progress.
  */
-async function raftFuzz(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
+async function raftFuzz(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
   const seeds = readSeeds(args.value('--seeds') ?? STANDARD_SEEDS);
   if (!seeds.ok) return seeds;
-  const jobs = readJobsFlag(args.value('--jobs'), parts.cpus);
+  const jobs = readJobsFlag(args.value('--jobs'), deps.cpus);
   if (!jobs.ok) return jobs;
   const off = readRules(args.all('--off'));
   if (!off.ok) return off;
   const { from, to } = seeds.value;
   const tasks: FuzzTask[] = [];
-  for (let at = from; at <= to; at += SEEDS_PER_TASK) {
-    tasks.push({ kind: 'raft-fuzz', from: at, to: Math.min(to, at + SEEDS_PER_TASK - 1), off: off.value });
+  for (let first = from; first <= to; first += SEEDS_PER_TASK) {
+    tasks.push({
+      kind: 'raft-fuzz',
+      from: first,
+      to: Math.min(to, first + SEEDS_PER_TASK - 1),
+      off: off.value,
+    });
   }
   const counter = new ProgressCounter(
     io,
@@ -65,7 +70,7 @@ async function raftFuzz(args: Args, io: Io, parts: CliDependencies): Promise<Res
   );
   const sums = { histories: 0, committed: 0, terms: 0, confChanges: 0, snapshots: 0, reads: 0, relayed: 0 };
   const broken: HistoryReport[] = [];
-  await parts.runTasks(tasks, jobs.value, (report: FuzzReport) => {
+  await deps.runTasks(tasks, jobs.value, (report: FuzzReport) => {
     sums.histories += report.histories;
     sums.committed += report.committed;
     sums.terms += report.terms;

@@ -23,7 +23,7 @@ export const RAFT_INTERACTION_COMMAND: CliCommand = {
   run: raftInteraction,
 };
 
-async function raftInteraction(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
+async function raftInteraction(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
   const scripts: { readonly path: string; readonly text: string }[] = [];
   for (const path of args.positional) {
     const file = await io.readFile(path, SCRIPT_BYTES);
@@ -33,7 +33,7 @@ async function raftInteraction(args: Args, io: Io, parts: CliDependencies): Prom
   let passed = 0;
   let failed = 0;
   for (const { path, text } of scripts) {
-    const report = parts.runScriptText(path, text);
+    const report = deps.runScriptText(path, text);
     passed += report.passed;
     if (args.has('--rewrite') && report.failed > 0 && report.rewritten !== null) {
       const problem = await io.writeFile(path, report.rewritten);

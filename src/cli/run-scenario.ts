@@ -46,11 +46,11 @@ export interface RunScenarioOptions {
  */
 export async function runScenario(
   scenario: ScenarioDoc,
-  parts: CliDependencies,
+  deps: CliDependencies,
   io: Io,
   options: RunScenarioOptions,
 ): Promise<Result<Report>> {
-  const built = parts.createEngine(scenario, { history: false, checks: options.checks });
+  const built = deps.createEngine(scenario, { history: false, checks: options.checks });
   if (!built.ok) return built;
   const engine = built.value;
   if (options.onRecord !== undefined) engine.onRecord = options.onRecord;
@@ -85,10 +85,10 @@ export async function runScenario(
 
 /** Returns a note if the sender of a link saw a different run, or may have; otherwise null. */
 function originNote(
-  { print, mayDiffer, release = RELEASE_NAME }: LinkOrigin,
+  { linkFingerprint, mayDiffer, release = RELEASE_NAME }: LinkOrigin,
   engine: HeadlessEngine,
 ): string | null {
-  const from = print === null ? null : engine.differsFrom(print);
+  const from = linkFingerprint === null ? null : engine.differsFrom(linkFingerprint);
   // A link from another release needs no explanation here: one was printed when the link was read.
   const why = release === RELEASE_NAME ? 'this link was made with another version of the model: ' : '';
   if (from !== null)

@@ -80,7 +80,7 @@ class FakeEngine implements HeadlessEngine {
     return { at: this.at, samples: [] };
   }
 
-  print() {
+  linkFingerprint() {
     return { steps: 0, digits: [] };
   }
 
@@ -221,7 +221,7 @@ export async function cli(
     cpuMs: () => (cpu += 400),
     sleep: () => Promise.resolve(),
   };
-  const parts: CliDependencies = {
+  const deps: CliDependencies = {
     effectsBetween: options.real === true ? differencesBetweenRuns : () => ok([]),
     createEngine: (scenario, wanted) => {
       scenarios.push(scenario);
@@ -265,6 +265,6 @@ export async function cli(
     benchSeek: (_now, seconds) => Promise.resolve(ok([{ name: 'seek: p99', value: seconds, unit: 'ms' }])),
     describe: describeRecord,
   };
-  const code = await runCli(argv, io, parts);
+  const code = await runCli(argv, io, deps);
   return { code, out, err, scenarios, files: written };
 }

@@ -53,14 +53,14 @@ export const TRACE_COMMAND: CliCommand = {
 };
 
 /** Prints the trace in the format of `--format`. Nothing else goes to standard output, so that other programs can read it. */
-async function traceCommand(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
+async function traceCommand(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
   const format = args.value('--format') ?? 'text';
   if (!FORMATS.includes(format))
     return fail(`--format: expected ${FORMATS.join(', ')}, got ${JSON.stringify(format)}`);
   if (format === 'jepsen' && args.has('--kinds')) return fail('--kinds: does not go with --format jepsen');
   const kinds = readKinds(args.value('--kinds'));
   if (!kinds.ok) return kinds;
-  const checks = readChecksFlag(args.value('--checks'), parts.checks);
+  const checks = readChecksFlag(args.value('--checks'), deps.checks);
   if (!checks.ok) return checks;
   const source = await loadScenarioWithNemesis(args, io, { checks: checks.value, breaksRule: true });
   if (!source.ok) return source;
@@ -71,7 +71,7 @@ async function traceCommand(args: Args, io: Io, parts: CliDependencies): Promise
     return picture(format, source.value, kinds.value, io);
   }
   const how = { progress: args.has('--progress'), checks: checks.value, isTrial: source.value.isTrial };
-  if (format === 'jepsen') return clientHistory(source.value.scenario, how, io, parts);
+  if (format === 'jepsen') return clientHistory(source.value.scenario, how, io, deps);
   let pending: string[] = [];
   let chars = 0;
   const flush = async () => {
@@ -81,12 +81,12 @@ async function traceCommand(args: Args, io: Io, parts: CliDependencies): Promise
     chars = 0;
     await io.out(text);
   };
-  const report = await runScenario(source.value.scenario, parts, io, {
+  const report = await runScenario(source.value.scenario, deps, io, {
     ...how,
     onRecord: (each) => {
       if (kinds.value !== null && !kinds.value.has(each.event.kind)) return;
       unseen.delete(each.event.kind);
-      const line = format === 'jsonl' ? `${traceRecordJson(each)}\n` : textLine(each, parts);
+      const line = format === 'jsonl' ? `${traceRecordJson(each)}\n` : textLine(each, deps);
       pending.push(line);
       chars += line.length;
     },
@@ -110,10 +110,10 @@ async function clientHistory(
   scenario: ScenarioDoc,
   how: RunScenarioOptions,
   io: Io,
-  parts: CliDependencies,
+  deps: CliDependencies,
 ): Promise<Result<number>> {
   let lines = (): readonly string[] => [];
-  const report = await runScenario(scenario, parts, io, {
+  const report = await runScenario(scenario, deps, io, {
     ...how,
     atStart: (engine) => {
       const history = engine.clientHistory();
@@ -151,8 +151,8 @@ async function picture(
   return ok(recording.value.ok ? 0 : 1);
 }
 
-function textLine(each: TraceRecord, parts: CliDependencies): string {
-  return `${formatTimeToMs(each.at).padStart(12)}  ${(each.by === '' ? '·' : each.by).padEnd(12)}  ${parts.describe(each)}\n`;
+function textLine(each: TraceRecord, deps: CliDependencies): string {
+  return `${formatTimeToMs(each.at).padStart(12)}  ${(each.by === '' ? '·' : each.by).padEnd(12)}  ${deps.describe(each)}\n`;
 }
 
 /** Parses `--kinds raft.*,client.acked` into a set of event kinds; null means all kinds. */

@@ -48,7 +48,7 @@ function unchangedStep({ step }: LoadedScenario, args: Args) {
   return Object.keys(URL_COMMAND.flags).some((flag) => flag !== '--base' && args.has(flag)) ? null : step;
 }
 
-async function url(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
+async function url(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
   const source = await loadScenarioWithNemesis(args, io);
   if (!source.ok) return source;
   const at = readTimeFlag('--at', args, 0);
@@ -84,7 +84,7 @@ async function url(args: Args, io: Io, parts: CliDependencies): Promise<Result<n
           ...(look === null ? {} : { look }),
           ...(opened === undefined ? {} : { tool: opened }),
         },
-        linkFingerprintOf({ ...scenario, untilUs: interactiveEndTime(scenario) }, moment, parts),
+        linkFingerprintOf({ ...scenario, untilUs: interactiveEndTime(scenario) }, moment, deps),
       ),
     { packsOrigin: true },
   );

@@ -61,11 +61,11 @@ export const VARY_COMMAND: CliCommand = {
   run: vary,
 };
 
-async function vary(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
+async function vary(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
   if (args.has('--json') && args.has('--csv')) return fail('expected --json or --csv, not both');
   const plan = await readPlan(args, io);
   if (!plan.ok) return plan;
-  const jobs = readJobsFlag(args.value('--jobs'), parts.cpus);
+  const jobs = readJobsFlag(args.value('--jobs'), deps.cpus);
   if (!jobs.ok) return jobs;
 
   const { runs, warnings } = plan.value;
@@ -73,7 +73,7 @@ async function vary(args: Args, io: Io, parts: CliDependencies): Promise<Result<
     io.err(`warning: ${escapeControlChars(tradeOffRemarkWords[is](about))}\n`);
   const answers: PointResults[] = [];
   const counter = new ProgressCounter(io, io.errIsTerminal || args.has('--progress'), runs.length, 'runs');
-  await parts.runTasks(
+  await deps.runTasks(
     runs.map((scenario) => ({ kind: 'point', scenario }) as const),
     jobs.value,
     (answer) => {

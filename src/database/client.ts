@@ -37,7 +37,7 @@ export function openDatabase(startWorker: () => WorkerPort, source: TransactionS
 class Client implements Database {
   private worker: WorkerPort;
   private remote: Remote<SqliteWorkerApi>;
-  private at: SqlHistoryPosition = SQL_HISTORY_START;
+  private position: SqlHistoryPosition = SQL_HISTORY_START;
   private ready: Promise<unknown>;
   /** The previous query. Queries run one at a time, because each continues from the state in which the previous one left SQLite. */
   private last: Promise<unknown> = Promise.resolve();
@@ -63,7 +63,7 @@ class Client implements Database {
 
   private async ask(text: string): Promise<Result<QueryResult>> {
     await this.ready;
-    const committed = await this.source(this.at);
+    const committed = await this.source(this.position);
     if (committed === null) return fail('there is no such database at this moment');
     let timer: ReturnType<typeof setTimeout> | undefined;
     const late = new Promise<null>((resolve) => {
@@ -75,7 +75,7 @@ class Client implements Database {
       this.startOver();
       return fail(`no answer within ${QUERY_MS / 1_000} s: stopped`);
     }
-    this.at = reply.followed;
+    this.position = reply.followed;
     return reply.answer;
   }
 
@@ -85,6 +85,6 @@ class Client implements Database {
     this.worker = this.startWorker();
     this.remote = wrap<SqliteWorkerApi>(this.worker);
     this.ready = this.remote.begin();
-    this.at = SQL_HISTORY_START;
+    this.position = SQL_HISTORY_START;
   }
 }

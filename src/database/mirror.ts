@@ -25,7 +25,7 @@ export interface QueryResult {
 /** A SQLite database that mirrors a simulated SQL database by replaying its transactions. */
 export class SqliteMirror {
   private sqlite: Sqlite;
-  private at: SqlHistoryPosition = SQL_HISTORY_START;
+  private position: SqlHistoryPosition = SQL_HISTORY_START;
 
   constructor(private readonly sql: SqlJsStatic) {
     this.sqlite = this.fresh();
@@ -33,7 +33,7 @@ export class SqliteMirror {
 
   /** How far this SQLite copy has replayed the simulated database's transactions. */
   get followed(): SqlHistoryPosition {
-    return this.at;
+    return this.position;
   }
 
   /** Replays the given transactions. If they start at 0, SQLite is reset first. */
@@ -42,7 +42,7 @@ export class SqliteMirror {
     this.sqlite.run('PRAGMA query_only = OFF');
     for (const statements of txns)
       this.sqlite.run(['BEGIN', ...statements.map(translated), 'COMMIT'].join(';\n'));
-    this.at = { length, digest };
+    this.position = { length, digest };
   }
 
   /** Runs the first statement of `text`, read-only. */
@@ -68,7 +68,7 @@ export class SqliteMirror {
   private startOver(tables?: readonly Table[]): void {
     this.sqlite.close();
     this.sqlite = this.fresh(tables);
-    this.at = SQL_HISTORY_START;
+    this.position = SQL_HISTORY_START;
   }
 
   private fresh(tables?: readonly Table[]): Sqlite {

@@ -131,7 +131,7 @@ export interface Engine {
    */
   readonly atRest: boolean;
   /** True if an `expectRecovery` command has begun checking that the cluster recovers, and has no verdict yet. */
-  readonly owesRecovery: boolean;
+  readonly isCheckingRecovery: boolean;
   /** Upstream Regions whose replicas do not all hold the same log and data at the current time; none after a disaster. */
   readonly unequalRegions: readonly RegionId[];
   /** The number of items of the simulation's event queue handled up to the current time. */
@@ -206,7 +206,7 @@ export interface Engine {
    * Returns the Raft messages that arrived or were lost after `after` and up to the current time; empty without `history`. A large run
    * gives only a sample.
    */
-  delivered(after: SimTime, favourite: RegionId): readonly RaftMessageRow[];
+  delivered(after: SimTime, preferred: RegionId): readonly RaftMessageRow[];
   /** Compares the run with and without some commands, on two copies; needs `history`. */
   experiment(spec: ExperimentSpec): WithAndWithoutExperiment;
   /** Follows the first put to a Region after `from`, on a copy of the run; needs `history`. */
@@ -227,10 +227,10 @@ export interface Engine {
   /** The metrics that Prometheus would scrape from all servers now. The run must be at the latest time computed (`newest`). */
   scrape(): Scrape;
   /** Returns the trace fingerprint that a shared link carries, up to `until` or as far as the run has been computed. */
-  print(until: SimTime): LinkFingerprint;
+  linkFingerprint(until: SimTime): LinkFingerprint;
   /**
-   * Compares this run with the fingerprint from a link (`print`). Returns a time by which the two have diverged, possibly a little after
+   * Compares this run with the fingerprint from a link (`fingerprint`). Returns a time by which the two have diverged, possibly a little after
    * they did; null if they agree as far as has been computed. The comparison ends at the first command that was changed after loading.
    */
-  differsFrom(print: LinkFingerprint): SimTime | null;
+  differsFrom(fingerprint: LinkFingerprint): SimTime | null;
 }

@@ -195,7 +195,7 @@ export class EngineCore implements Omit<
   }
 
   get isRolling(): boolean {
-    return this.run.conductor.rolling !== null;
+    return this.run.schedule.rolling !== null;
   }
 
   get hasBeenQuiet(): boolean {
@@ -206,12 +206,12 @@ export class EngineCore implements Omit<
     return this.run.atRest;
   }
 
-  get owesRecovery(): boolean {
-    return this.run.conductor.demand !== null;
+  get isCheckingRecovery(): boolean {
+    return this.run.schedule.recoveryCheck !== null;
   }
 
   get unequalRegions(): readonly RegionId[] {
-    return this.run.conductor.lost ? [] : regionsWithUnequalReplicas(this.run.world);
+    return this.run.schedule.lost ? [] : regionsWithUnequalReplicas(this.run.world);
   }
 
   get memoryBytes(): number {
@@ -231,7 +231,7 @@ export class EngineCore implements Omit<
   }
 
   get refusals(): readonly Refusal[] {
-    return this.run.conductor.refusals;
+    return this.run.schedule.refusals;
   }
 
   get violations(): readonly Violation[] {
@@ -307,10 +307,10 @@ export class EngineCore implements Omit<
     if (this.ended && !this.revives(action)) return fail(['no.run-left']);
     const reason = this.impossible(action);
     if (reason !== null) return fail(reason);
-    if (this.run.conductor.executed >= LIMITS.commands) return fail(['no.commands-left', LIMITS.commands]);
+    if (this.run.schedule.executed >= LIMITS.commands) return fail(['no.commands-left', LIMITS.commands]);
     this.dropFuture();
     const { run } = this;
-    const { executed } = run.conductor;
+    const { executed } = run.schedule;
     const { commands } = this.document;
     const { drained, lastQuietAt } = run.watch.rest;
     const wasHeldByScript = action.do === 'continueRun' && lastQuietAt !== null && !drained;
@@ -334,7 +334,7 @@ export class EngineCore implements Omit<
     const { lastQuietAt, firstQuietAt } = run.watch.rest;
     const wouldHaveDrained = run.expectsCommands && (lastQuietAt ?? -1) >= lastCommandAt(this.document);
     run.expectsCommands = expects;
-    if (!expects && wouldHaveDrained) this.redo(firstQuietAt ?? 0, run.conductor.executed);
+    if (!expects && wouldHaveDrained) this.redo(firstQuietAt ?? 0, run.schedule.executed);
   }
 
   rewrite(commands: readonly ScenarioCommand[]): Result<null, RefusalStatement> {
@@ -400,13 +400,13 @@ export class EngineCore implements Omit<
   }
 
   impossible(given: Action): RefusalStatement | null {
-    const { conductor, world } = this.run;
+    const { schedule, world } = this.run;
     const action = resolveProcessRoles(given, world);
-    const at = conductor.situation(this.document, world);
+    const state = schedule.situation(this.document, world);
     const unfit = whySinkIsUnfit(action, world.now, this.document);
     return (
-      whyActionIsImpossible(action, at) ??
-      whyUserActionIsRefused(action, at) ??
+      whyActionIsImpossible(action, state) ??
+      whyUserActionIsRefused(action, state) ??
       (unfit === null ? whyFaultIsFutile(action, world) : ['no.sink', unfit])
     );
   }
@@ -490,8 +490,8 @@ export class EngineCore implements Omit<
     return lag.at > this.newestAt ? null : this.past.journal.lagWaterfall(lag);
   }
 
-  delivered(after: SimTime, favourite: RegionId): readonly RaftMessageRow[] {
-    return this.history?.delivered.since(after, favourite) ?? [];
+  delivered(after: SimTime, preferred: RegionId): readonly RaftMessageRow[] {
+    return this.history?.delivered.since(after, preferred) ?? [];
   }
 
   experiment(spec: ExperimentSpec): WithAndWithoutExperiment {
@@ -499,7 +499,7 @@ export class EngineCore implements Omit<
     const origin = {
       copy: () => this.copyAt(first.at - 1),
       journal: this.past.journal,
-      harmAt: (at: SimTime) => this.analysisHistory.harmAt(at),
+      checkTotalsAt: (at: SimTime) => this.analysisHistory.checkTotalsAt(at),
     };
     return new WithAndWithoutExperiment(origin, spec);
   }
@@ -576,16 +576,16 @@ export class EngineCore implements Omit<
     return history === null ? analysisHistory.analysis : analysisHistory.chronicleAt(run, history.keyframes);
   }
 
-  print(until: SimTime): LinkFingerprint {
+  linkFingerprint(until: SimTime): LinkFingerprint {
     return this.prints.upTo(until);
   }
 
-  differsFrom(print: LinkFingerprint): SimTime | null {
+  differsFrom(fingerprint: LinkFingerprint): SimTime | null {
     const until = Math.min(
       this.document.untilUs,
       firstDifferingTime(this.given.commands, this.document.commands),
     );
-    return this.prints.differsFrom(print, until, this.ended ? this.at : null);
+    return this.prints.differsFrom(fingerprint, until, this.ended ? this.at : null);
   }
 
   /* ---- history -------------------------------------------------------------------------------------- */
@@ -599,7 +599,7 @@ export class EngineCore implements Omit<
     const copy = this.past.keyframes.nearest(at, this.document);
     // Replay the copy with the violations that the first pass found, so that its trace records get the same sequence numbers.
     if (at >= 0) this.givenUp(copy).advance(Math.min(at, this.newestAt), Infinity);
-    copy.witness = null;
+    copy.checker = null;
     if (at > this.newestAt) copy.advance(at, Infinity);
     return copy;
   }
@@ -636,7 +636,7 @@ export class EngineCore implements Omit<
     this.newestSometimes = newestSometimes;
     this.run.expectsCommands = expectsCommands;
     this.onRecord = (record) => {
-      const isNew = record.at === at && this.run.conductor.executed === executed && record.n >= heard - 1;
+      const isNew = record.at === at && this.run.schedule.executed === executed && record.n >= heard - 1;
       if (isNew || (record.event.kind === 'run.drained' && !hadDrained)) onRecord?.(record);
     };
     this.advance(at);
@@ -645,7 +645,7 @@ export class EngineCore implements Omit<
 
   /** Prepares a temporary copy of the run for a replay: it repeats earlier findings and runs no checks. */
   private givenUp(copy: Run): Run {
-    copy.witness = this.analysisHistory.memory;
+    copy.checker = this.analysisHistory.memory;
     return copy;
   }
 
@@ -676,7 +676,7 @@ export class EngineCore implements Omit<
     const { history, run } = this;
     const isPast = run.world.handled < this.newestHandled || run.world.now < this.newestAt;
     if (!isPast || history === null) return;
-    this.setCommands(this.document.commands.slice(0, run.conductor.executed));
+    this.setCommands(this.document.commands.slice(0, run.schedule.executed));
     this.cut();
   }
 
@@ -698,7 +698,7 @@ export class EngineCore implements Omit<
 
   private listen(): void {
     const { run, history } = this;
-    run.witness = this.analysisHistory;
+    run.checker = this.analysisHistory;
     run.listener = (record) => {
       const isNew = history === null || history.replayCheck.note(record, run.world.fingerprint.short);
       history?.trace.note(record, isNew);
@@ -712,7 +712,7 @@ export class EngineCore implements Omit<
       this.onSometimes?.(id, process, region, at);
     };
     if (history !== null) {
-      run.world.onDelivered = (batch, prospect) => history.delivered.note(batch, prospect, run.world);
+      run.world.onDelivered = (batch, forecast) => history.delivered.note(batch, forecast, run.world);
       history.journal.follow(run);
     }
     run.onSampled = () => {

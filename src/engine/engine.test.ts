@@ -53,8 +53,8 @@ describe('determinism', () => {
   });
 
   test('another seed gives another run', () => {
-    const prints = [1, 2].map((seed) => engineAt({ ...FULL_CLUSTER_SCENARIO, seed }, S).fingerprint);
-    expect(prints[0]).not.toBe(prints[1]);
+    const fingerprints = [1, 2].map((seed) => engineAt({ ...FULL_CLUSTER_SCENARIO, seed }, S).fingerprint);
+    expect(fingerprints[0]).not.toBe(fingerprints[1]);
   });
 });
 

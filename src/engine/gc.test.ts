@@ -6,7 +6,7 @@ import { createEngine } from './index.ts';
 import { english } from '../model/words/index.ts';
 import { formatStatement } from '../model/words/statement.ts';
 
-interface Told {
+interface Reply {
   /** The state changes of the changefeeds, without their times. */
   readonly changefeeds: readonly string[];
   readonly versionsCollected: number;
@@ -17,7 +17,7 @@ interface Told {
 function run(
   settings: readonly string[],
   commands: readonly (Action & { readonly at: number })[] = [],
-): Told {
+): Reply {
   const story = libraryDoc('collected-too-early');
   if (story === null) throw new Error('no such story');
   const scenario = setScenarioFields(story, settings);

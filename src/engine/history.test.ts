@@ -52,8 +52,8 @@ describe('the trace store', () => {
     expect(store.window({ ...ALL, before: 2_005 }, Infinity).records.at(-1)?.n).toBe(200);
     expect(store.window(ALL, 180).records.at(-1)?.n).toBe(179);
     expect(store.window({ ...ALL, before: 10 }, Infinity)).toMatchObject({ matched: 0, records: [] });
-    expect(store.at(150)?.n).toBe(150);
-    expect(store.at(149)).toBeNull();
+    expect(store.get(150)?.n).toBe(150);
+    expect(store.get(149)).toBeNull();
   });
 
   test('filters by kind, process and text, and counts all that match', () => {
@@ -89,20 +89,22 @@ describe('keyframes', () => {
     const run = runOf();
     const frames = new Keyframes(run);
     const rng = Rng.fromSeed(21);
-    const prints: { readonly at: number; readonly print: string }[] = [];
+    const fingerprints: { readonly at: number; readonly fingerprint: string }[] = [];
     for (let moment = 0; moment < 6_000_000; moment += rng.between(1, 400_000)) {
       run.advance(moment, Infinity);
       // Only the count of handled items decides when the next keyframe is kept.
       run.world.handled += KEYFRAME_SPACING;
       frames.maybeKeep(run);
-      prints.push({ at: run.world.now, print: run.world.fingerprint.hex() });
+      fingerprints.push({ at: run.world.now, fingerprint: run.world.fingerprint.hex() });
     }
     expect(frames.count).toBeGreaterThan(20);
     for (let i = 0; i < 60; i++) {
-      const { at, print } = prints[rng.below(prints.length)] as (typeof prints)[number];
+      const { at, fingerprint } = fingerprints[
+        rng.below(fingerprints.length)
+      ] as (typeof fingerprints)[number];
       const again = frames.nearest(Math.max(0, at - rng.below(900_000)), scenario);
       again.advance(at, Infinity);
-      expect([at, again.world.fingerprint.hex()]).toEqual([at, print]);
+      expect([at, again.world.fingerprint.hex()]).toEqual([at, fingerprint]);
     }
   });
 

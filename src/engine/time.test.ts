@@ -122,7 +122,7 @@ describe('running until something happens', () => {
       { id: 'd', on: { kind: 'process.crashed', nth: 1 }, caption: 'It crashes.' },
     ] as const;
     const engine = engineWith([kill(2 * S)], { beats });
-    const told = (): (string | null)[] => {
+    const described = (): (string | null)[] => {
       const met: (string | null)[] = [engine.caption().caption];
       for (let next = engine.runUntil({ on: 'caption' }, 3 * S); next.met !== null;) {
         expect(engine.caption().caption).toBe(next.met);
@@ -131,11 +131,11 @@ describe('running until something happens', () => {
       }
       return met;
     };
-    const first = told();
+    const first = described();
     expect(first).toEqual(beats.map(({ caption }) => caption));
     expect(engine.at).toBe(3 * S);
     engine.seek(0);
-    expect(told()).toEqual(first);
+    expect(described()).toEqual(first);
   });
 
   test('finds the same in the past as the first time, and changes nothing', () => {

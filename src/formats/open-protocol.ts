@@ -44,10 +44,12 @@ export function encodeOpenRow(change: RowChange): OpenProtocolEvent {
   const { schema, table, columns, type, commitTs, data, old } = change;
   // Sort the columns by name, because Go's JSON encoder sorts a map's keys.
   const sorted = [...columns.entries()].toSorted(([, a], [, b]) => (a.name < b.name ? -1 : 1));
-  const at = (values: readonly (string | null)[]): string =>
+  const rowJson = (values: readonly (string | null)[]): string =>
     `{${sorted.map(([i, column]) => `${JSON.stringify(column.name)}:${cell(column, values[i])}`).join(',')}}`;
   const value =
-    type === 'DELETE' ? `{"d":${at(data)}}` : `{"u":${at(data)}${old === null ? '' : `,"p":${at(old)}`}}`;
+    type === 'DELETE'
+      ? `{"d":${rowJson(data)}}`
+      : `{"u":${rowJson(data)}${old === null ? '' : `,"p":${rowJson(old)}`}}`;
   const handle = data[columns.findIndex(({ key }) => key)];
   // Omit `rid` if it is 0, as TiCDC's JSON encoder in Go omits fields that are zero or empty.
   const rid = handle === '0' ? '' : `,"rid":${handle}`;

@@ -151,7 +151,7 @@ function effect(does: SqlStatement['does'], rows: readonly RowChange[]): Omit<Sq
 
 function pieces<T>(all: readonly T[], size: number): readonly (readonly T[])[] {
   const found: (readonly T[])[] = [];
-  for (let at = 0; at < all.length; at += size) found.push(all.slice(at, at + size));
+  for (let index = 0; index < all.length; index += size) found.push(all.slice(index, index + size));
   return found;
 }
 

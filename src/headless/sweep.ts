@@ -61,8 +61,8 @@ export function runSweepTask(task: SweepTask): Result<SeedTrialResult> {
   if (failure === null || scenario === null) return trial;
   const small = shrinkFailingScenario(scenario, failure, task.checks);
   const again = runTrial(small.scenario, { nemesis: false, checks: task.checks });
-  const { print } = again.ok ? again.value : trial.value;
-  return ok({ ...trial.value, failure: small.failure, scenario: small.scenario, print });
+  const { linkFingerprint } = again.ok ? again.value : trial.value;
+  return ok({ ...trial.value, failure: small.failure, scenario: small.scenario, linkFingerprint });
 }
 
 export async function sweepFindingsOfTrial(trial: SeedTrialResult, base: string): Promise<SweepFindings> {
@@ -80,7 +80,9 @@ export async function sweepFindingsOfTrial(trial: SeedTrialResult, base: string)
 async function failedSeed(trial: SeedTrialResult, base: string): Promise<FailedSeed> {
   const failure = must(trial.failure, 'the failure of a trial');
   const scenario = must(trial.scenario, 'the document of a trial that failed');
-  const link = await writeAddress(runAddress(scenario, { at: failure.at, selection: null }, trial.print));
+  const link = await writeAddress(
+    runAddress(scenario, { at: failure.at, selection: null }, trial.linkFingerprint),
+  );
   return {
     seed: trial.seed,
     failure: failure.id,

@@ -15,7 +15,7 @@ function played(id: string, ...marks: CoveragePointId[]): TrialResult {
       scenario: { ...nemesisTikvStory, id },
       finding: null,
       control: null,
-      print: { steps: 0, digits: [] },
+      linkFingerprint: { steps: 0, digits: [] },
     },
     ...{ events: 1, refused: [], actions: {}, paths: {}, isJudged: true },
     marks: marks.map((mark) => ({ mark, process: 'store-1', region: 1, at: 2 * S })),

@@ -55,7 +55,7 @@ export async function huntUserVisibleHarm(
     await runner.each(jobs, (played, i) => {
       last = round[i];
       left -= Math.max(1, played.events);
-      const { finding: found, control, print } = played;
+      const { finding: found, control, linkFingerprint } = played;
       // A failed assertion (a failure without `says`) breaks only an internal invariant, so it does not count as a user-visible violation.
       const isHarm =
         found !== null && found.says !== null && found.check !== 'replicas-differ' && control === null;
@@ -65,7 +65,7 @@ export async function huntUserVisibleHarm(
             base: played.scenario.id,
             scenario: played.scenario,
             finding: found,
-            print,
+            linkFingerprint,
             control: 'clean',
           }
         : null;

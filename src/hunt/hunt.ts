@@ -110,7 +110,7 @@ export function initialHuntState(plan: HuntPlan): HuntState {
 
 function afterTrial(state: HuntState, played: TrialResult, plan: HuntPlan): Partial<HuntState> {
   const { tried, next: trial, unrelated } = state;
-  const { scenario, finding, print } = played;
+  const { scenario, finding, linkFingerprint } = played;
   const outcome = outcomeOf(played);
   const counted = {
     dots: [...state.dots, { trial, base: scenario.id, outcome, scenario, finding }],
@@ -120,10 +120,10 @@ function afterTrial(state: HuntState, played: TrialResult, plan: HuntPlan): Part
   if (finding === null || outcome === 'not-at-rest') return counted;
   const otherwise = plan.off.length > 0 ? 'clean' : 'none';
   const control = outcome === 'unrelated' ? 'fails' : otherwise;
-  const find: FailingTrial = { trial, base: scenario.id, scenario, finding, print, control };
+  const find: FailingTrial = { trial, base: scenario.id, scenario, finding, linkFingerprint, control };
   if (outcome === 'failed') {
     const kept = scenario.commands.map((_, i) => i);
-    return { ...counted, find, shrunk: { scenario, finding, print, kept, tries: 0, events: 0 } };
+    return { ...counted, find, shrunk: { scenario, finding, linkFingerprint, kept, tries: 0, events: 0 } };
   }
   const known = unrelated.some((each) => each.finding.check === finding.check);
   return known ? counted : { ...counted, unrelated: [...unrelated, find] };

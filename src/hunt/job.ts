@@ -74,7 +74,7 @@ export interface TrialResult {
   /** How the control run, with the safety rules switched back on, failed; null if it was clean, or was not run. */
   readonly control: RunFailure | null;
   /** A short hash of the run's trace, to be put into the link that replays the failure. */
-  readonly print: LinkFingerprint;
+  readonly linkFingerprint: LinkFingerprint;
   /** The number of simulated events, summed over every run of the job. */
   readonly events: number;
   /**

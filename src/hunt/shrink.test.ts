@@ -12,7 +12,7 @@ test.each([
 ])('shrinking keeps %s', (_, story) => {
   const scenario = must(libraryDoc(story), 'the story');
   const finding = { check: 'causality', says: null, words: '', at: 0, seenAt: 0 };
-  const found = { scenario, finding, print: { steps: 0, digits: [] } };
+  const found = { scenario, finding, linkFingerprint: { steps: 0, digits: [] } };
   const offered = [...new Shrinker(found, { goal: { on: 'violation' }, control: null }).steps()].flat();
   expect(offered).not.toEqual([]);
   expect(offered.flatMap((job) => validate(job.scenario) ?? [])).toEqual([]);
@@ -33,15 +33,18 @@ const PARTITIONS = Array.from({ length: 10 }, (_, n): ScenarioCommand[] => {
 function shrunkWith(needed: readonly string[], events: number) {
   const scenario = { ...must(libraryDoc('first-light'), 'the story'), commands: PARTITIONS };
   const finding = { check: 'causality', says: null, words: '', at: 0, seenAt: 0 };
-  const print = { steps: 0, digits: [] };
-  const shrinker = new Shrinker({ scenario, finding, print }, { goal: { on: 'violation' }, control: null });
+  const fingerprint = { steps: 0, digits: [] };
+  const shrinker = new Shrinker(
+    { scenario, finding, linkFingerprint: fingerprint },
+    { goal: { on: 'violation' }, control: null },
+  );
   const run: string[] = [];
   for (const jobs of shrinker.steps())
     for (const [i, job] of jobs.entries()) {
       run.push(JSON.stringify(job.scenario));
       const faults = job.scenario.commands.flatMap((each) => (each.do === 'fault' ? [each.id] : []));
       const played: TrialResult = {
-        ...{ scenario: job.scenario, print, events, control: null, isJudged: true },
+        ...{ scenario: job.scenario, linkFingerprint: fingerprint, events, control: null, isJudged: true },
         ...{ refused: [], actions: {}, paths: {}, marks: [] },
         finding: needed.every((id) => faults.includes(id)) ? finding : null,
       };
@@ -77,13 +80,22 @@ test.each<[ScenarioCommand, ScenarioCommand]>([
   const crash: ScenarioCommand = { at: 5_000, do: 'kill', process: 'store-3' };
   const scenario = { ...must(libraryDoc('first-light'), 'the story'), commands: [fault, healing, crash] };
   const finding = { check: 'causality', says: null, words: '', at: 0, seenAt: 0 };
-  const print = { steps: 0, digits: [] };
-  const shrinker = new Shrinker({ scenario, finding, print }, { goal: { on: 'violation' }, control: null });
+  const fingerprint = { steps: 0, digits: [] };
+  const shrinker = new Shrinker(
+    { scenario, finding, linkFingerprint: fingerprint },
+    { goal: { on: 'violation' }, control: null },
+  );
   for (const jobs of shrinker.dropCommands())
     for (const [i, job] of jobs.entries()) {
       const has = (command: ScenarioCommand) => job.scenario.commands.includes(command);
       const fails = has(fault) && (has(crash) || !has(healing));
-      const answer = { scenario: job.scenario, print, events: 1, control: null, refused: [] };
+      const answer = {
+        scenario: job.scenario,
+        linkFingerprint: fingerprint,
+        events: 1,
+        control: null,
+        refused: [],
+      };
       if (!shrinker.hear({ ...answer, finding: fails ? finding : null }, i)) break;
     }
   expect(shrinker.best.scenario.commands).toEqual([fault, crash]);

@@ -29,7 +29,10 @@ interface Candidate {
   readonly kept: readonly number[];
 }
 
-type Answer = Pick<TrialResult, 'scenario' | 'finding' | 'control' | 'print' | 'events' | 'refused'>;
+type Answer = Pick<
+  TrialResult,
+  'scenario' | 'finding' | 'control' | 'linkFingerprint' | 'events' | 'refused'
+>;
 
 /** Indexes of commands, in groups that are dropped together. */
 type Groups = readonly (readonly number[])[];
@@ -56,9 +59,16 @@ export class Shrinker {
     /** The scenario's settings before any were randomized. */
     private readonly plain: SystemConfig = found.scenario.config,
   ) {
-    const { scenario, finding, print } = found;
+    const { scenario, finding, linkFingerprint } = found;
     this.tried.add(JSON.stringify(scenario));
-    this.best = { scenario, finding, print, kept: scenario.commands.map((_, i) => i), tries: 0, events: 0 };
+    this.best = {
+      scenario,
+      finding,
+      linkFingerprint,
+      kept: scenario.commands.map((_, i) => i),
+      tries: 0,
+      events: 0,
+    };
   }
 
   *steps(): Steps<void> {
@@ -81,7 +91,7 @@ export class Shrinker {
     yield* this.pass(() => causes().flatMap((cause) => cause.slice(1).map((i) => this.without([i]))));
   }
 
-  hear({ scenario, finding, control, print, events, refused }: Answer, index: number): boolean {
+  hear({ scenario, finding, control, linkFingerprint, events, refused }: Answer, index: number): boolean {
     const { best } = this;
     const candidate = must(this.offered[index], 'the candidate of an answer');
     this.tried.add(JSON.stringify(candidate.scenario));
@@ -92,7 +102,7 @@ export class Shrinker {
     }
     // The shrunk scenario omits the commands that were refused as impossible, and those that came after the failure.
     const kept = candidate.kept.filter((_, i) => !refused.includes(i)).slice(0, scenario.commands.length);
-    this.best = { scenario, finding, print, kept, ...spent };
+    this.best = { scenario, finding, linkFingerprint, kept, ...spent };
     this.taken = index;
     return false;
   }

@@ -70,7 +70,7 @@ export interface TrialSummary {
 export interface FailingRun {
   readonly scenario: ScenarioDoc;
   readonly finding: RunFailure;
-  readonly print: LinkFingerprint;
+  readonly linkFingerprint: LinkFingerprint;
   /** The checks that the run violates by its end and that a client or a target's reader can see; absent until that is known. */
   readonly noticed?: readonly string[] | undefined;
 }

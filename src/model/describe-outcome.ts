@@ -29,11 +29,11 @@ export function describeOutcome(outcome: Outcome): OutcomeStatement[] {
   const service = [...describeWriteService(outcome), ...describeReads(outcome)];
   const isCalm = service.length === 1 && service[0]?.[0] === 'outcome.all-answered';
   const [first, ...rest] = describeDelivery(outcome);
-  const told: OutcomeStatement[] =
+  const statements: OutcomeStatement[] =
     isCalm && first?.[0] === 'outcome.behind'
       ? [['outcome.behind', first[1], first[2], first[3], true], ...rest]
       : [...service, ...(first === undefined ? [] : [first]), ...rest];
-  return [...told, ...tellCaveats(outcome)];
+  return [...statements, ...tellCaveats(outcome)];
 }
 
 /** Describes the commands that did not take effect, and those that ran from a saved scenario but would be refused if a user gave them now. */
@@ -53,18 +53,18 @@ export function describeWriteService(outcome: Outcome): OutcomeStatement[] {
   const { writes, failed, gaps, lost, blockedThreads, failedReads } = outcome.service;
   const { offered, answered, slowestMs } = writes;
   const present = describeOpenOutages(outcome);
-  const told = present.length > 0 ? present : tellClosedGaps(outcome);
-  const hasHadGap = told.length > 0;
+  const statements = present.length > 0 ? present : tellClosedGaps(outcome);
+  const hasHadGap = statements.length > 0;
   const isDisaster = gaps.some(({ cause }) => cause === 'disaster');
 
-  if (lost > 0) told.push(['outcome.lost', lost, isDisaster]);
-  if (failed > 0 && !isDisaster) told.push(['outcome.failed', failed, offered]);
-  if (blockedThreads > 0) told.push(['outcome.blocked', blockedThreads]);
-  if (failedReads > 0) told.push(['outcome.reads-failed', failedReads]);
-  if (present.length > 0 || failed + lost + blockedThreads > 0) return told;
-  if (answered === 0) return [...told, offered === 0 ? ['outcome.no-writes'] : waitingOf(outcome)];
-  if (hasHadGap) return [...told, ['outcome.answered-in-the-end', answered]];
-  return [['outcome.all-answered', answered, slowestMs ?? 0], ...told];
+  if (lost > 0) statements.push(['outcome.lost', lost, isDisaster]);
+  if (failed > 0 && !isDisaster) statements.push(['outcome.failed', failed, offered]);
+  if (blockedThreads > 0) statements.push(['outcome.blocked', blockedThreads]);
+  if (failedReads > 0) statements.push(['outcome.reads-failed', failedReads]);
+  if (present.length > 0 || failed + lost + blockedThreads > 0) return statements;
+  if (answered === 0) return [...statements, offered === 0 ? ['outcome.no-writes'] : waitingOf(outcome)];
+  if (hasHadGap) return [...statements, ['outcome.answered-in-the-end', answered]];
+  return [['outcome.all-answered', answered, slowestMs ?? 0], ...statements];
 }
 
 /** Describes the current and past outages and failed reads of the `reads` workloads; empty if there were none. */
@@ -72,14 +72,15 @@ export function describeReadProblems({ reads }: Outcome): OutcomeStatement[] {
   if (reads === undefined) return [];
   const { answered, failed, stuck, longestGap, openGaps } = reads;
   const [open] = openGaps;
-  const told: OutcomeStatement[] = [];
-  if (open !== undefined) told.push(['outcome.readers-silent', open.reader, openGaps.length, open.lengthMs]);
-  else if (stuck > 0) told.push(['outcome.reads-stuck', stuck]);
+  const statements: OutcomeStatement[] = [];
+  if (open !== undefined)
+    statements.push(['outcome.readers-silent', open.reader, openGaps.length, open.lengthMs]);
+  else if (stuck > 0) statements.push(['outcome.reads-stuck', stuck]);
   if (longestGap !== null && longestGap.lengthMs > (open?.lengthMs ?? 0))
-    told.push(['outcome.read-gap', longestGap.reader, longestGap.fromMs, longestGap.lengthMs]);
-  if (failed > 0) told.push(['outcome.reads-failed', failed]);
-  if (answered === 0) told.push(['outcome.reads-answered', 0]);
-  return told;
+    statements.push(['outcome.read-gap', longestGap.reader, longestGap.fromMs, longestGap.lengthMs]);
+  if (failed > 0) statements.push(['outcome.reads-failed', failed]);
+  if (answered === 0) statements.push(['outcome.reads-answered', 0]);
+  return statements;
 }
 
 /** Describes the outages and failures of the `reads` workloads, or else how many reads were answered; empty without such a workload. */
@@ -191,18 +192,18 @@ export function describeDelivery(outcome: Outcome): OutcomeStatement[] {
       ? ['name.second-cluster']
       : ['name.changefeed', each.id];
 
-  const told = changefeeds.flatMap((each): OutcomeStatement[] =>
+  const statements = changefeeds.flatMap((each): OutcomeStatement[] =>
     each.wrong > 0 ? [['outcome.wrong', nameOf(each), each.wrong]] : [],
   );
-  if (worst !== null) told.push(...describeStuckChangefeed(worst, nameOf(worst)));
-  if (stuck.length > 1) told.push(['outcome.more-stuck', stuck.length - 1]);
+  if (worst !== null) statements.push(...describeStuckChangefeed(worst, nameOf(worst)));
+  if (stuck.length > 1) statements.push(['outcome.more-stuck', stuck.length - 1]);
   const overtaken = changefeeds.flatMap((each): OutcomeStatement[] =>
     each.overtaken === undefined ? [] : [['outcome.overtaken', nameOf(each), each.overtaken]],
   );
-  if (views.length > 0) return [...told, ...overtaken, ...tellViews(views, stuck.length === 0)];
+  if (views.length > 0) return [...statements, ...overtaken, ...tellViews(views, stuck.length === 0)];
 
   const last = mostLaggingDelivery(changefeeds, 'changefeed');
-  if (told.length > 0 || last === null) return [...told, ...overtaken];
+  if (statements.length > 0 || last === null) return [...statements, ...overtaken];
   if (last.starting) return [['outcome.starting', nameOf(last)]];
   const hasAll =
     atRest &&
@@ -231,11 +232,12 @@ function tellViews(views: readonly Delivery[], changefeedsFollow: boolean): Outc
   const stopped = views.filter(({ state }) => state === 'stopped' || state === 'failed');
   const behind = views.filter(({ state }) => state === 'behind');
   const why = stopped[0]?.why ?? null;
-  const told: OutcomeStatement[] = [];
-  if (why !== null) told.push(['outcome.views-stopped', stopped.length, why]);
-  if (behind.length > 0) told.push(['outcome.views-old', behind.length, oldestMs(behind), changefeedsFollow]);
+  const statements: OutcomeStatement[] = [];
+  if (why !== null) statements.push(['outcome.views-stopped', stopped.length, why]);
+  if (behind.length > 0)
+    statements.push(['outcome.views-old', behind.length, oldestMs(behind), changefeedsFollow]);
   const readable = views.filter(({ starting, lagMs }) => !starting && lagMs !== null);
-  if (told.length > 0 || readable.length === 0) return told;
+  if (statements.length > 0 || readable.length === 0) return statements;
   return [['outcome.views-follow', readable.length, oldestMs(readable)]];
 }
 
@@ -246,8 +248,8 @@ function tellViews(views: readonly Delivery[], changefeedsFollow: boolean): Outc
 function tellCaveats({ damage, notJudged }: Outcome): OutcomeStatement[] {
   const damaged = damage.find((says) => !isUpstreamWriteLoss(says));
   const unjudged = notJudged.find(({ says }) => says[0] !== 'unjudged.unfinished');
-  const told: OutcomeStatement[] = [];
-  if (damaged !== undefined) told.push(['outcome.damage', damaged]);
-  if (unjudged !== undefined) told.push(['outcome.not-judged', unjudged.says]);
-  return told;
+  const statements: OutcomeStatement[] = [];
+  if (damaged !== undefined) statements.push(['outcome.damage', damaged]);
+  if (unjudged !== undefined) statements.push(['outcome.not-judged', unjudged.says]);
+  return statements;
 }

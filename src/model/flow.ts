@@ -39,7 +39,7 @@ export interface MessageFlowArrow extends MessageFlowEvent {
   readonly from: ProcessId;
   readonly to: ProcessId;
   readonly dueAt: SimTime;
-  readonly fate: 'arrives' | 'lost' | 'waits';
+  readonly outcome: 'arrives' | 'lost' | 'waits';
   readonly family: MessageFamily;
   readonly content: MessageContent;
   /** The number of messages that this arrow of a sequence diagram represents: its own and the repeats up to the command's next step. */

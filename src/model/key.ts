@@ -90,12 +90,12 @@ export function encodeTsSuffix(ts: Ts): string {
 }
 
 export function decodeTsSuffix(versionedKey: string): Ts {
-  const at = versionedKey.length - GROUP;
+  const offset = versionedKey.length - GROUP;
   let high = 0;
   let low = 0;
   for (let i = 0; i < 4; i++) {
-    high = high * 256 + (255 - versionedKey.charCodeAt(at + i));
-    low = low * 256 + (255 - versionedKey.charCodeAt(at + 4 + i));
+    high = high * 256 + (255 - versionedKey.charCodeAt(offset + i));
+    low = low * 256 + (255 - versionedKey.charCodeAt(offset + 4 + i));
   }
   return (high * 0x100000000 + low) as Ts;
 }

@@ -34,6 +34,7 @@ function renamed(words: string): string {
     .replaceAll(/(?<![\w=-])(?:r-)?store-(\d+)\b/g, 'store $1')
     .replaceAll(
       /(?<![\w=-])capture-([a-z])(?:#(\d+))?(?![\w-])/g,
-      (_, letter: string, life = '1') => `capture ${letter.toUpperCase()}${life === '1' ? '' : ` #${life}`}`,
+      (_, letter: string, incarnation = '1') =>
+        `capture ${letter.toUpperCase()}${incarnation === '1' ? '' : ` #${incarnation}`}`,
     );
 }

@@ -61,18 +61,18 @@ export class RegionTable<Row extends { readonly region: Region }> {
       return replaced;
     }
     for (const old of replaced) this.remove(old.region.id);
-    const at = this.floor(region.startKey) + 1;
-    this.rows.splice(at, 0, row);
-    this.starts.splice(at, 0, region.startKey);
+    const index = this.floor(region.startKey) + 1;
+    this.rows.splice(index, 0, row);
+    this.starts.splice(index, 0, region.startKey);
     this.ids.set(region.id, row);
     return replaced;
   }
 
   /** Replaces the row of a Region whose range is unchanged. */
   replace(row: Row): void {
-    const at = this.floor(row.region.startKey);
-    if (this.rows[at]?.region.id !== row.region.id) return;
-    this.rows[at] = row;
+    const index = this.floor(row.region.startKey);
+    if (this.rows[index]?.region.id !== row.region.id) return;
+    this.rows[index] = row;
     this.ids.set(row.region.id, row);
   }
 
@@ -80,9 +80,9 @@ export class RegionTable<Row extends { readonly region: Region }> {
     const row = this.ids.get(id);
     if (row === undefined) return;
     this.ids.delete(id);
-    const at = this.floor(row.region.startKey);
-    this.rows.splice(at, 1);
-    this.starts.splice(at, 1);
+    const index = this.floor(row.region.startKey);
+    this.rows.splice(index, 1);
+    this.starts.splice(index, 1);
   }
 
   clone(): RegionTable<Row> {

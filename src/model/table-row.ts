@@ -153,6 +153,6 @@ function u16(value: number): string {
   return String.fromCharCode(value % 256, Math.floor(value / 256));
 }
 
-function readU16(bytes: string, at: number): number {
-  return bytes.charCodeAt(at) + 256 * bytes.charCodeAt(at + 1);
+function readU16(bytes: string, offset: number): number {
+  return bytes.charCodeAt(offset) + 256 * bytes.charCodeAt(offset + 1);
 }

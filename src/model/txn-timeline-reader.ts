@@ -71,29 +71,30 @@ export class TxnTimelineReader {
     for (const { at, event } of records.slice(read + 1)) this.reader.read(at, event);
     this.last = records.at(-1);
     const { drafts } = this.reader;
-    const holdsLong = ({ life: { hold } }: Draft) =>
+    const holdsLong = ({ timeline: { hold } }: Draft) =>
       hold !== null && (hold.to ?? now) - hold.from >= LONG_RESOLVED_TS_HOLD_US;
     const wanted = new Set([
-      ...drafts.filter(({ life }) => life.name !== null).slice(-NAMED_MAX),
+      ...drafts.filter(({ timeline }) => timeline.name !== null).slice(-NAMED_MAX),
       ...drafts.filter(holdsLong).slice(-HOLDERS_MAX),
-      ...drafts.filter(({ life }) => txnHasId(life, followed)),
+      ...drafts.filter(({ timeline }) => txnHasId(timeline, followed)),
     ]);
     if (drafts.length > 2 * DRAFTS_MAX)
       this.reader.keepOnly(new Set([...wanted, ...drafts.slice(-DRAFTS_MAX)]));
     return drafts
       .filter((draft) => wanted.has(draft))
       .map((draft) => {
-        const { life } = draft;
+        const { timeline } = draft;
         // Keep the transaction's earlier delivery status if the given trace records no longer reach back to its commit.
-        if ((records[0]?.at ?? 0) <= (life.end?.at ?? 0)) Object.assign(life, deliveryOf(draft, records));
-        if ((records[0]?.at ?? 0) <= life.from) life.changes = changesOf(draft, records);
-        return { ...life, rows: draft.keys.size };
+        if ((records[0]?.at ?? 0) <= (timeline.end?.at ?? 0))
+          Object.assign(timeline, deliveryOf(draft, records));
+        if ((records[0]?.at ?? 0) <= timeline.from) timeline.changes = changesOf(draft, records);
+        return { ...timeline, rows: draft.keys.size };
       });
   }
 }
 
 interface Draft {
-  readonly life: { -readonly [Field in keyof TxnTimeline]: TxnTimeline[Field] };
+  readonly timeline: { -readonly [Field in keyof TxnTimeline]: TxnTimeline[Field] };
   readonly client: ProcessId;
   readonly keys: Set<string>;
   readonly prewritten: Set<string>;
@@ -134,8 +135,8 @@ class Reader {
         if ('client' in event) atClient(draft, at, event);
         else atStore(draft, at, event);
         followLocksOfDead(draft, at);
-        if (draft.life.end?.is === 'abandoned') this.open.add(draft);
-        else if (draft.life.end !== null) this.open.delete(draft);
+        if (draft.timeline.end?.is === 'abandoned') this.open.add(draft);
+        else if (draft.timeline.end !== null) this.open.delete(draft);
       }
     }
   }
@@ -149,14 +150,14 @@ class Reader {
   }
 
   private add(at: SimTime, client: ProcessId, request: number, name: string | null): Draft {
-    const life: Draft['life'] = {
+    const timeline: Draft['timeline'] = {
       ...{ name, startTs: TS_ZERO, commitTs: null, says: null, mode: 'pessimistic', from: at, rows: 0 },
       ...{ steps: [], statements: [], waits: [], heartbeats: [], lost: [], copies: [], changes: [] },
       ...{ firstLockAt: null, hold: null, end: null, passedAt: null },
     };
     const sets = { keys: new Set<string>(), prewritten: new Set<string>(), locked: new Set<string>() };
     const draft: Draft = {
-      life,
+      timeline,
       client,
       ...sets,
       inMemory: new Map(),
@@ -175,9 +176,9 @@ class Reader {
       return;
     }
     const draft = this.byRequest.get(request);
-    if (draft === undefined || draft.life.end !== null) return;
+    if (draft === undefined || draft.timeline.end !== null) return;
     endStep(draft, at, 'idle');
-    draft.life.statements = [...draft.life.statements, { at, is: statement }];
+    draft.timeline.statements = [...draft.timeline.statements, { at, is: statement }];
   }
 
   private onBegun(at: SimTime, event: EventOf<'txn.begun'>): void {
@@ -185,9 +186,9 @@ class Reader {
     // Skips the transactions of captures and of `reads` workloads.
     if (!client.startsWith('client-')) return;
     const before = this.byRequest.get(request);
-    const draft = before?.life.startTs === TS_ZERO ? before : this.add(at, client, request, null);
-    Object.assign(draft.life, { startTs, says, mode });
-    if (before !== undefined && before !== draft) draft.life.from = before.life.from;
+    const draft = before?.timeline.startTs === TS_ZERO ? before : this.add(at, client, request, null);
+    Object.assign(draft.timeline, { startTs, says, mode });
+    if (before !== undefined && before !== draft) draft.timeline.from = before.timeline.from;
     endStep(draft, at, before === draft ? 'start-ts' : 'earlier');
     this.byStartTs.set(startTs, draft);
   }
@@ -200,20 +201,20 @@ class Reader {
 
   private onLost(at: SimTime, { store, region }: EventOf<'txn.locks-lost'>): void {
     for (const draft of this.open) {
-      const { life, inMemory, locked } = draft;
+      const { timeline, inMemory, locked } = draft;
       const keys = [...inMemory].flatMap(([key, lock]) =>
         lock.store === store && (lock.region ?? region) === region ? [key] : [],
       );
       for (const key of keys) for (const held of [inMemory, locked]) held.delete(key);
-      life.lost = [...life.lost, ...keys.map((key) => ({ at, key, store, region }))];
+      timeline.lost = [...timeline.lost, ...keys.map((key) => ({ at, key, store, region }))];
       followLocksOfDead(draft, at);
     }
   }
 }
 
 function atClient(draft: Draft, at: SimTime, event: TraceEvent): void {
-  const { life, keys } = draft;
-  const isWaiting = life.waits.at(-1)?.to === null;
+  const { timeline, keys } = draft;
+  const isWaiting = timeline.waits.at(-1)?.to === null;
   switch (event.kind) {
     case 'txn.read':
       return endStep(draft, at, 'read');
@@ -234,45 +235,45 @@ function atClient(draft: Draft, at: SimTime, event: TraceEvent): void {
     case 'txn.committed':
       for (const key of event.keys) keys.add(key);
       addFirstTrip(draft, at - event.latencyUs);
-      life.commitTs = event.commitTs;
-      endStep(draft, at, life.steps.at(-1)?.is === 'prewrite' ? 'commit-primary' : 'prewrite');
-      life.end = { is: 'committed', at, protocol: event.protocol };
+      timeline.commitTs = event.commitTs;
+      endStep(draft, at, timeline.steps.at(-1)?.is === 'prewrite' ? 'commit-primary' : 'prewrite');
+      timeline.end = { is: 'committed', at, protocol: event.protocol };
       return;
     case 'txn.aborted':
       endStep(draft, at, isWaiting ? 'wait' : failedStepOf(draft));
-      life.end = { is: 'aborted', at, error: event.error };
+      timeline.end = { is: 'aborted', at, error: event.error };
       return changeWait(draft, { to: at });
     case 'txn.unknown':
       endStep(draft, at, 'prewrite');
-      life.end = { is: 'unknown', at };
+      timeline.end = { is: 'unknown', at };
       return;
     default:
   }
 }
 
-function failedStepOf({ life, hasSentPrewrites }: Draft): TxnStepKind {
-  if (life.statements.at(-1)?.is === 'rollback') return 'rollback';
-  return hasSentPrewrites || life.mode === 'optimistic' ? 'prewrite' : 'lock';
+function failedStepOf({ timeline, hasSentPrewrites }: Draft): TxnStepKind {
+  if (timeline.statements.at(-1)?.is === 'rollback') return 'rollback';
+  return hasSentPrewrites || timeline.mode === 'optimistic' ? 'prewrite' : 'lock';
 }
 
 /**
  * Adds the request for a start ts as the first step of a workload's transaction. The request leaves no trace record, but the transaction's
  * latency shows when it was sent.
  */
-function addFirstTrip({ life }: Draft, askedAt: SimTime): void {
-  if (life.name !== null || askedAt >= life.from) return;
-  const [first, ...rest] = life.steps;
-  life.steps =
+function addFirstTrip({ timeline }: Draft, askedAt: SimTime): void {
+  if (timeline.name !== null || askedAt >= timeline.from) return;
+  const [first, ...rest] = timeline.steps;
+  timeline.steps =
     first?.is === 'earlier'
       ? [{ ...first, from: askedAt }, ...rest]
-      : [{ is: 'start-ts', from: askedAt, to: life.from }, ...life.steps];
-  life.from = askedAt;
+      : [{ is: 'start-ts', from: askedAt, to: timeline.from }, ...timeline.steps];
+  timeline.from = askedAt;
 }
 
 function atStore(draft: Draft, at: SimTime, event: TraceEvent): void {
-  const { life, keys, prewritten, inMemory } = draft;
+  const { timeline, keys, prewritten, inMemory } = draft;
   if (event.kind === 'txn.locked') {
-    life.firstLockAt ??= at;
+    timeline.firstLockAt ??= at;
     draft.locked.add(event.key);
     if (event.kept === 'memory') inMemory.set(event.key, { store: event.store, region: event.region });
     return;
@@ -280,16 +281,17 @@ function atStore(draft: Draft, at: SimTime, event: TraceEvent): void {
   if (event.kind === 'txn.waits') return onWaits(draft, at, event);
   if ('key' in event && typeof event.key === 'string') inMemory.delete(event.key);
   if (event.kind === 'txn.unlocked' || event.kind === 'txn.rollback-proposed') draft.locked.delete(event.key);
-  if (event.kind === 'txn.heart-beat-proposed') life.heartbeats = [...life.heartbeats, at];
+  if (event.kind === 'txn.heart-beat-proposed') timeline.heartbeats = [...timeline.heartbeats, at];
   if (event.kind === 'txn.prewrite-proposed' && event.op !== 'lock') {
     draft.hasSentPrewrites = true;
     keys.add(event.key);
     prewritten.add(event.key);
-    life.hold = { from: life.hold?.from ?? at, to: null };
+    timeline.hold = { from: timeline.hold?.from ?? at, to: null };
   }
   if (event.kind === 'txn.commit-proposed') {
-    if (life.end === null && life.commitTs === null && event.onePc !== true) endStep(draft, at, 'prewrite');
-    life.commitTs = event.ts;
+    if (timeline.end === null && timeline.commitTs === null && event.onePc !== true)
+      endStep(draft, at, 'prewrite');
+    timeline.commitTs = event.ts;
     resolve(draft, event.key, { is: 'committed', at, protocol: null });
   }
   if (event.kind === 'txn.rollback-proposed') resolve(draft, event.key, { is: 'aborted', at, error: null });
@@ -297,59 +299,61 @@ function atStore(draft: Draft, at: SimTime, event: TraceEvent): void {
 
 /** A transaction that waits asks again after each timeout, which continues its wait. A new holder begins a new one. */
 function onWaits(draft: Draft, at: SimTime, { key, holderTs }: EventOf<'txn.waits'>): void {
-  const { life } = draft;
-  const last = life.waits.at(-1);
+  const { timeline } = draft;
+  const last = timeline.waits.at(-1);
   // A request may reach the store after its client has died or given up.
-  if (life.end !== null || (last?.to === null && last.key === key && last.holderTs === holderTs)) return;
+  if (timeline.end !== null || (last?.to === null && last.key === key && last.holderTs === holderTs)) return;
   changeWait(draft, { to: at });
-  life.waits = [...life.waits, { key, holderTs, from: at, to: null, deadlockAt: null }];
+  timeline.waits = [...timeline.waits, { key, holderTs, from: at, to: null, deadlockAt: null }];
 }
 
 /** Records that a lock was committed or rolled back. If the client never learned the transaction's result, `end` becomes the result. */
 function resolve(draft: Draft, key: string, end: TxnEnd): void {
-  const { life, prewritten } = draft;
-  if (prewritten.delete(key) && prewritten.size === 0 && life.hold !== null)
-    life.hold = { ...life.hold, to: end.at };
-  if (life.end?.is !== 'unknown') return;
+  const { timeline, prewritten } = draft;
+  if (prewritten.delete(key) && prewritten.size === 0 && timeline.hold !== null)
+    timeline.hold = { ...timeline.hold, to: end.at };
+  if (timeline.end?.is !== 'unknown') return;
   endStep(draft, end.at, 'abandoned');
-  life.end = end;
+  timeline.end = end;
 }
 
 function abandon(draft: Draft, at: SimTime): void {
-  const { life, hasSentPrewrites } = draft;
-  if (life.end !== null) return;
-  const isOpen = life.mode === 'pessimistic' && !hasSentPrewrites;
+  const { timeline, hasSentPrewrites } = draft;
+  if (timeline.end !== null) return;
+  const isOpen = timeline.mode === 'pessimistic' && !hasSentPrewrites;
   endStep(draft, at, isOpen ? 'idle' : 'prewrite');
   changeWait(draft, { to: at });
-  life.end = { is: isOpen ? 'abandoned' : 'unknown', at };
+  timeline.end = { is: isOpen ? 'abandoned' : 'unknown', at };
   if (isOpen) draft.diedAt = at;
   followLocksOfDead(draft, at);
 }
 
 /** A dead client's transaction is rolled back only once its last lock is gone. A request that was still waiting may get it another. */
 function followLocksOfDead(draft: Draft, at: SimTime): void {
-  const { life, locked, diedAt } = draft;
+  const { timeline, locked, diedAt } = draft;
   if (diedAt === null) return;
-  if (locked.size > 0) life.end = { is: 'abandoned', at: diedAt };
-  else if (life.end?.is === 'abandoned') {
+  if (locked.size > 0) timeline.end = { is: 'abandoned', at: diedAt };
+  else if (timeline.end?.is === 'abandoned') {
     endStep(draft, at, 'abandoned');
-    life.end = { is: 'aborted', at, error: null };
+    timeline.end = { is: 'aborted', at, error: null };
   }
 }
 
-function endStep({ life }: Draft, to: SimTime, is: TxnStepKind, locked?: TxnStep['locked']): void {
-  const from = life.steps.at(-1)?.to ?? life.from;
-  if (to > from) life.steps = [...life.steps, { is, from, to, ...(locked && { locked }) }];
+function endStep({ timeline }: Draft, to: SimTime, is: TxnStepKind, locked?: TxnStep['locked']): void {
+  const from = timeline.steps.at(-1)?.to ?? timeline.from;
+  if (to > from) timeline.steps = [...timeline.steps, { is, from, to, ...(locked && { locked }) }];
 }
 
 /** Updates a transaction's lock wait that has not ended, if there is one. */
 function changeWait(draft: Draft | undefined, change: Partial<TxnTimeline['waits'][number]>): void {
   if (draft === undefined) return;
-  draft.life.waits = draft.life.waits.map((wait) => (wait.to === null ? { ...wait, ...change } : wait));
+  draft.timeline.waits = draft.timeline.waits.map((wait) =>
+    wait.to === null ? { ...wait, ...change } : wait,
+  );
 }
 
 function deliveryOf(
-  { life: { commitTs, end }, keys }: Draft,
+  { timeline: { commitTs, end }, keys }: Draft,
   records: readonly TraceRecord[],
 ): Pick<TxnTimeline, 'passedAt' | 'copies'> {
   if (commitTs === null || end?.is !== 'committed') return { passedAt: null, copies: [] };
@@ -406,7 +410,7 @@ function deliveryOf(
 }
 
 function changesOf(
-  { life: { from, startTs, commitTs }, keys }: Draft,
+  { timeline: { from, startTs, commitTs }, keys }: Draft,
   records: readonly TraceRecord[],
 ): TxnChange[] {
   if (keys.size > CHANGES_MAX) return [];

@@ -13,7 +13,7 @@ export interface ActionControl {
   /** The action of this button or menu item; null if something has to be typed first, or nothing can be done. */
   readonly action: Action | null;
   /** Why the control is disabled; '' if it can be clicked. */
-  readonly impossible: string;
+  readonly disabledReason: string;
 }
 
 /** Finds and operates the page's controls by their `data-` attributes, which are the same in every language. */
@@ -44,7 +44,7 @@ export class Controls {
   }
 
   /** Presses a lesson's Next or Back button, and waits until the lesson has paused at its next or previous caption and drawn it. */
-  async turn(step: 'next' | 'back'): Promise<void> {
+  async pressLessonButton(step: 'next' | 'back'): Promise<void> {
     const button = this.page.locator(step === 'next' ? '[data-lesson-go]' : '[data-lesson-back]');
     if ((await button.count()) === 0)
       throw new DemoError(
@@ -52,15 +52,16 @@ export class Controls {
       );
     if (await button.isDisabled()) throw new DemoError(`${step}: this is the first stop`);
     await this.click(step, button);
-    await this.rest();
+    await this.waitUntilIdle();
     // Skip a lesson's quiz question, so that a demo script that counts its calls of `next` need not account for it.
-    if ((await this.page.locator('[data-lesson][data-question]').count()) > 0) await this.turn(step);
+    if ((await this.page.locator('[data-lesson][data-question]').count()) > 0)
+      await this.pressLessonButton(step);
   }
 
   /** Returns the buttons of a lesson's interactive exercise ("Your turn"), once the engine has determined which are enabled. */
-  async switches(step: string): Promise<Pick<ActionControl, 'element' | 'words'>[]> {
+  async exerciseButtons(step: string): Promise<Pick<ActionControl, 'element' | 'words'>[]> {
     await this.raftide.sentence();
-    await this.rest();
+    await this.waitUntilIdle();
     await this.settle();
     const buttons = this.page.locator('[data-lesson-try], [data-lesson-again]');
     if ((await buttons.count()) === 0)
@@ -110,7 +111,7 @@ export class Controls {
   async pressSwitch(step: string, button: Locator): Promise<void> {
     const startsAgain = (await button.getAttribute('data-lesson-again')) !== null;
     await this.click(step, button);
-    if (startsAgain) return this.rest();
+    if (startsAgain) return this.waitUntilIdle();
     const end = performance.now() + this.timeoutMs;
     while (!(await this.raftide.moment()).playing)
       if (performance.now() > end)
@@ -118,7 +119,7 @@ export class Controls {
     await this.raftide.pause();
   }
 
-  private async rest(): Promise<void> {
+  private async waitUntilIdle(): Promise<void> {
     const unfinished = this.page.locator('[data-lesson]:not([data-stop]), [data-lesson] progress');
     await unfinished.first().waitFor({ state: 'detached', timeout: this.timeoutMs });
   }
@@ -204,7 +205,7 @@ export class Controls {
       why: button.ariaDisabled === 'true' ? button.title : '',
       action: button.dataset['action'] ?? 'null',
     }));
-    return { element, words: id, action: JSON.parse(action) as Action | null, impossible: why };
+    return { element, words: id, action: JSON.parse(action) as Action | null, disabledReason: why };
   }
 
   /** Opens an entity's context menu with a right click, and returns its items. */
@@ -225,7 +226,7 @@ export class Controls {
       all.map((item) => ({
         words: item.firstChild?.textContent ?? '',
         action: item.dataset['action'] ?? 'null',
-        impossible: item.querySelector('span')?.textContent ?? '',
+        disabledReason: item.querySelector('span')?.textContent ?? '',
       })),
     );
     return read.map((item, i) => ({
@@ -256,7 +257,7 @@ export class Controls {
    */
   async command(step: string, gesture: () => Promise<void>): Promise<number> {
     const before = (await this.raftide.commands()).map((command) => JSON.stringify(command));
-    const told = await this.page
+    const oldToasts = await this.page
       .locator('[data-toast]')
       .evaluateAll((all: HTMLElement[]) => all.map(({ dataset }) => dataset['toast']));
     await gesture();
@@ -279,7 +280,7 @@ export class Controls {
         }
         return `the page did not answer within ${timeoutMs / 1_000} s`;
       },
-      { known: before, toasts: told, timeoutMs: this.timeoutMs },
+      { known: before, toasts: oldToasts, timeoutMs: this.timeoutMs },
     );
     if (typeof answer === 'string') throw new DemoError(`${step}: ${answer}`);
     return answer;
@@ -321,7 +322,9 @@ export class Controls {
     const frame = await this.raftide.frame();
     if (kind === 'region') {
       const region = frame?.regions.find((row) => String(row.id) === id);
-      return region === undefined ? [] : [region.leader, ...region.stores].map((at) => `peer:${id}@${at}`);
+      return region === undefined
+        ? []
+        : [region.leader, ...region.stores].map((storeId) => `peer:${id}@${storeId}`);
     }
     if (kind !== 'process' && kind !== 'capture') return [];
     const store = frame?.stores.find(({ process }) => process === id);

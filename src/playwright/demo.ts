@@ -247,7 +247,7 @@ export class Demo {
   /** Presses a lesson's Next button, and waits until the lesson pauses again, which may be at the start of the next lesson. */
   async next(): Promise<string> {
     await this.caption(null);
-    await this.controls.turn('next');
+    await this.controls.pressLessonButton('next');
     return this.presenter.readSentence();
   }
 
@@ -270,7 +270,7 @@ export class Demo {
     const step = `press ${quoted(words)}`;
     await this.raftide.pause();
     await this.caption(null);
-    const switches = await this.controls.switches(step);
+    const switches = await this.controls.exerciseButtons(step);
     const found = switches.find((each) => contains(each.words, words));
     if (found === undefined)
       throw new DemoError(`${step}: the switches are: ${switches.map((each) => each.words).join('; ')}`);
@@ -299,7 +299,7 @@ export class Demo {
   /** Presses a lesson's Back button, and waits until the lesson has returned to its previous pause. */
   async back(): Promise<string> {
     await this.caption(null);
-    await this.controls.turn('back');
+    await this.controls.pressLessonButton('back');
     return this.presenter.readSentence();
   }
 

@@ -8,7 +8,7 @@ const KEY_MS = 35;
 
 /** A mouse and a keyboard that an audience can follow. Pictures and videos do not show the real pointer, so the page draws one. */
 export class Pointer {
-  private at: { x: number; y: number } | null = null;
+  private point: { x: number; y: number } | null = null;
 
   constructor(
     private readonly page: Page,
@@ -42,7 +42,7 @@ export class Pointer {
 
   private async glideTo(x: number, y: number): Promise<void> {
     await this.page.evaluate(drawPointer);
-    const from = this.at ?? { x: x + 160, y: y - 120 };
+    const from = this.point ?? { x: x + 160, y: y - 120 };
     const start = this.clock().now();
     // Move by elapsed time and not by a fixed number of steps, so that a slow machine only makes fewer steps.
     for (let part = 0; part < 1;) {
@@ -51,7 +51,7 @@ export class Pointer {
       await this.page.mouse.move(from.x + (x - from.x) * eased, from.y + (y - from.y) * eased);
       if (part < 1) await this.clock().nextFrame();
     }
-    this.at = { x, y };
+    this.point = { x, y };
     await this.clock().wait(HOVER_MS * this.pace);
   }
 }

@@ -87,7 +87,7 @@ export class Presenter {
       const hasMenu = wanted !== null && things.length > 0;
       if (
         button !== null &&
-        (isWanted(button) || (button.action === null && (button.impossible === '' || !hasMenu)))
+        (isWanted(button) || (button.action === null && (button.disabledReason === '' || !hasMenu)))
       )
         return this.take(step, button, options);
       // The button would act on another target, or is disabled although the engine may allow the action. Fall back to the context menu,
@@ -102,16 +102,20 @@ export class Presenter {
     if (ref === undefined)
       throw new DemoError(`${step}: this view has no button for it, so name the Region or capture`);
     const offers = (await this.controls.menu(step, ref)).filter(isWanted);
-    const offer = offers.find(({ impossible }) => impossible === '') ?? offers[0];
+    const offer = offers.find(({ disabledReason }) => disabledReason === '') ?? offers[0];
     if (offer !== undefined) return this.take(step, offer, options);
     await this.controls.closeMenu();
     throw new DemoError(`${step}: ${ref} does not offer it now`);
   }
 
-  async take(step: string, { element, impossible }: ActionControl, options: ActionOptions): Promise<string> {
-    if (impossible === '') return this.act(step, () => this.controls.click(step, element), options);
+  async take(
+    step: string,
+    { element, disabledReason }: ActionControl,
+    options: ActionOptions,
+  ): Promise<string> {
+    if (disabledReason === '') return this.act(step, () => this.controls.click(step, element), options);
     await this.controls.closeMenu();
-    throw new DemoError(`${step}: refused: ${impossible}`);
+    throw new DemoError(`${step}: refused: ${disabledReason}`);
   }
 
   /** Performs a `gesture` that gives the run a command, and returns the page's sentence about it. */

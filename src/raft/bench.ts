@@ -15,7 +15,7 @@ export type Now = () => number;
 export type GroupLoad = 'seq' | 'pipe' | 'batch';
 
 /** The results of a benchmark of one group. */
-export interface GroupFigures {
+export interface GroupResult {
   readonly entries: number;
   readonly messages: number;
   readonly ms: number;
@@ -24,7 +24,7 @@ export interface GroupFigures {
 }
 
 /** The results of a benchmark of many groups. */
-export interface MultiFigures extends GroupFigures {
+export interface MultiGroupResult extends GroupResult {
   readonly groups: number;
   readonly active: number;
   readonly rounds: number;
@@ -149,7 +149,7 @@ class Group {
   }
 }
 
-function figures(entries: number, messages: number, ms: number): GroupFigures {
+function resultOf(entries: number, messages: number, ms: number): GroupResult {
   return {
     entries,
     messages,
@@ -160,7 +160,7 @@ function figures(entries: number, messages: number, ms: number): GroupFigures {
 }
 
 /** Benchmarks one group of `peers` by committing `entries` proposals of 64 bytes. */
-export function benchGroup(peers: number, load: GroupLoad, entries: number, now: Now): GroupFigures {
+export function benchGroup(peers: number, load: GroupLoad, entries: number, now: Now): GroupResult {
   const group = new Group(peers, Rng.fromSeed(1), new Queue());
   const leader = group.elect(1);
   const from = leader.committed;
@@ -196,11 +196,11 @@ export function benchGroup(peers: number, load: GroupLoad, entries: number, now:
   assert(committed >= entries, `only ${committed} of ${entries} entries are committed`);
   for (const applied of group.applied)
     assert(applied === leader.committed, 'the peers applied different logs');
-  return figures(committed, group.messages - messages, ms);
+  return resultOf(committed, group.messages - messages, ms);
 }
 
 /** Benchmarks `groups` groups of 3 peers. Each round ticks every peer and proposes one entry in each of `active` groups. */
-export function benchMulti(groups: number, active: number, rounds: number, now: Now): MultiFigures {
+export function benchMulti(groups: number, active: number, rounds: number, now: Now): MultiGroupResult {
   const all = manyGroups(groups);
   const leaders = all.map((group, i) => group.elect((i % 3) + 1));
   const before = all.reduce((sum, group) => sum + group.messages, 0);
@@ -222,7 +222,7 @@ export function benchMulti(groups: number, active: number, rounds: number, now: 
   }
   const ms = now() - start;
   const messages = all.reduce((sum, group) => sum + group.messages, 0) - before;
-  return { ...figures(active * rounds, messages, ms), groups, active, rounds };
+  return { ...resultOf(active * rounds, messages, ms), groups, active, rounds };
 }
 
 /** Builds `groups` groups of 3 peers with elected leaders, and returns all peers. Used to measure the memory per peer. */

@@ -7,7 +7,7 @@ import { RaftLog } from './log.ts';
 import { makeMessage } from './message.ts';
 import { Progress } from './progress.ts';
 import { ReadOnly } from './read-only.ts';
-import { Owed } from './ready.ts';
+import { PendingAdvance } from './ready.ts';
 import { MemoryStorage } from './storage.ts';
 import { Tracker } from './tracker.ts';
 import { Unstable } from './unstable.ts';
@@ -48,7 +48,7 @@ function raft(): Raft {
 describe('clones', () => {
   it.each([
     ['what a leader knows of a follower', () => scramble(new Progress(2, 3, LIMITS)), []],
-    ['what a peer owes itself', () => scramble(new Owed()), ['applied']],
+    ['what a peer owes itself', () => scramble(new PendingAdvance()), ['applied']],
     ['reads', () => scramble(new ReadOnly()), []],
   ] as const)('%s', (_, make, frozen) => {
     const original: { clone(): object } = make();

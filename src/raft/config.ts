@@ -87,7 +87,7 @@ export interface PeerConfig {
 }
 
 /** A peer's configuration with settings that are already resolved, so that many peers can share them. */
-export interface SettledConfig extends PeerConfig {
+export interface ResolvedConfig extends PeerConfig {
   /** The result of {@link resolveConfig}. */
   readonly settings: Settings;
 }

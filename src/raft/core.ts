@@ -92,7 +92,7 @@ export class Raft {
   /** Fetches of cold entries that the application has yet to start. */
   fetches: readonly LogFetch[] = SHARED_EMPTY_LIST;
   /** The leader's requests to send other peers a snapshot. They wait here until a snapshot is available (`relay-snapshots.ts`). */
-  snapshotsOwed: readonly Message[] = SHARED_EMPTY_LIST;
+  snapshotRequests: readonly Message[] = SHARED_EMPTY_LIST;
   rng: Rng;
 
   constructor(id: PeerId, settings: Settings, rng: Rng, storage: MemoryStorage, sink: LogSink | null) {
@@ -117,27 +117,27 @@ export class Raft {
   post(m: Message): void {
     switch (m.type) {
       case 'MsgAppResp':
-        if (!this.settings.rules.ackAfterPersist && m.to !== this.id) this.leave(m);
-        else this.promise(m);
+        if (!this.settings.rules.ackAfterPersist && m.to !== this.id) this.sendNow(m);
+        else this.sendAfterPersist(m);
         return;
       case 'MsgVoteResp':
       case 'MsgPreVoteResp':
-        if (!this.settings.rules.voteAfterPersist && m.to !== this.id) this.leave(m);
-        else this.promise(m);
+        if (!this.settings.rules.voteAfterPersist && m.to !== this.id) this.sendNow(m);
+        else this.sendAfterPersist(m);
         return;
       default:
         if (m.to === this.id) throw new AssertionError(`${m.type} to oneself`);
-        this.leave(m);
+        this.sendNow(m);
     }
   }
 
   /** Queues a message, unchanged, to be sent at once. */
-  leave(m: Message): void {
+  sendNow(m: Message): void {
     this.msgs = appendedTo(this.msgs ?? SHARED_EMPTY_LIST, m);
   }
 
   /** Queues a message, unchanged, to be sent after all earlier writes are durable. */
-  promise(m: Message): void {
+  sendAfterPersist(m: Message): void {
     this.msgsAfterAppend = appendedTo(this.msgsAfterAppend ?? SHARED_EMPTY_LIST, m);
   }
 
@@ -265,7 +265,7 @@ export class Raft {
     this.msgs = from.msgs?.slice() ?? null;
     this.msgsAfterAppend = from.msgsAfterAppend?.slice() ?? null;
     this.fetches = sliceOrSharedEmpty(from.fetches);
-    this.snapshotsOwed = sliceOrSharedEmpty(from.snapshotsOwed);
+    this.snapshotRequests = sliceOrSharedEmpty(from.snapshotRequests);
     this.log.copyFrom(from.log);
     return this;
   }

@@ -11,19 +11,19 @@ import { NONE, type Message, type ProposeResult, type Snapshot, type StepResult 
 export function stepFollower(r: Raft, m: Message): StepResult {
   switch (m.type) {
     case 'MsgApp':
-      heardFromLeader(r, m);
+      onLeaderMessage(r, m);
       onAppend(r, m);
       return 'ok';
     case 'MsgBroadcast':
-      heardFromLeader(r, m);
+      onLeaderMessage(r, m);
       onBroadcast(r, m);
       return 'ok';
     case 'MsgHeartbeat':
-      heardFromLeader(r, m);
+      onLeaderMessage(r, m);
       onHeartbeat(r, m);
       return 'ok';
     case 'MsgSnap':
-      heardFromLeader(r, m);
+      onLeaderMessage(r, m);
       onSnapshot(r, m);
       return 'ok';
     case 'MsgProp':
@@ -55,7 +55,7 @@ export function stepFollower(r: Raft, m: Message): StepResult {
   }
 }
 
-function heardFromLeader(r: Raft, m: Message): void {
+function onLeaderMessage(r: Raft, m: Message): void {
   r.electionElapsed = 0;
   r.lead = m.from;
 }
@@ -152,7 +152,7 @@ export function onHeartbeat(r: Raft, m: Message): void {
   response.term = r.term;
   response.context = m.context;
   if (r.settings.responsesCarryCommit) response.commit = r.log.committed;
-  r.leave(response);
+  r.sendNow(response);
 }
 
 /** Handles a snapshot, which the leader sends when it has compacted the entries that this follower needs (paper §7). */

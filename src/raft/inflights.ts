@@ -76,9 +76,9 @@ export class Inflights {
   private retireNewest(): void {
     const taken = 2 * (this.used - 1);
     if (taken === this.ring.length) this.grow();
-    const at = (this.start + taken) % this.ring.length;
-    this.ring[at] = this.newest;
-    this.ring[at + 1] = this.newestBytes;
+    const index = (this.start + taken) % this.ring.length;
+    this.ring[index] = this.newest;
+    this.ring[index + 1] = this.newestBytes;
   }
 
   private pop(): void {

@@ -3,7 +3,13 @@ import { describeProgress, type Progress } from './progress.ts';
 import { leaderPropose } from './propose.ts';
 import { leaderReadIndex, onReadAck, releasePendingReads } from './reads.ts';
 import { forgetSnapshot, onSnapshotRefused } from './relay-snapshots.ts';
-import { askTarget, noteCheck, noticeMiss, orphansOf, shareCatchUp } from './relay.ts';
+import {
+  checkTargetAfterHeartbeat,
+  onQuorumCheck,
+  noticeMiss,
+  affectedTargetsOf,
+  shareCatchUp,
+} from './relay.ts';
 import {
   broadcastCommit,
   broadcastHeartbeat,
@@ -54,8 +60,8 @@ export function stepLeader(r: Raft, m: Message): StepResult {
       leaderTransfer(r, m, pr);
       return 'ok';
     case 'MsgBroadcastResp': {
-      const left = onSnapshotRefused(r, m);
-      if (left !== NONE) sendAppend(r, left);
+      const target = onSnapshotRefused(r, m);
+      if (target !== NONE) sendAppend(r, target);
       return 'ok';
     }
     default:
@@ -70,7 +76,7 @@ export function checkQuorum(r: Raft): void {
     r.becomeFollower(r.term, NONE);
   }
   for (const pr of r.trk.progress) {
-    if (r.settings.relay !== null) noteCheck(pr);
+    if (r.settings.relay !== null) onQuorumCheck(pr);
     if (pr.id !== r.id) pr.recentActive = false;
   }
 }
@@ -178,7 +184,7 @@ function onHeartbeatResponse(r: Raft, m: Message, pr: Progress): void {
   if (m.commit > pr.committed) pr.committed = m.commit;
   // With a full window this append is empty. If the follower accepts it the window is freed, and if not, probing begins.
   if (pr.match < r.log.lastIndex || pr.state === 'probe') {
-    if (!askTarget(r, pr, m.context)) catchUp(r, m.from);
+    if (!checkTargetAfterHeartbeat(r, pr, m.context)) catchUp(r, m.from);
   }
   onReadAck(r, m);
 }
@@ -200,10 +206,10 @@ function onUnreachable(r: Raft, m: Message, pr: Progress): void {
   // The appends in flight are probably lost, so the follower would reject any that were sent after them.
   if (pr.state === 'replicate') pr.becomeProbe();
   if (r.settings.relay !== null) {
-    for (const id of orphansOf(r, m.from)) {
-      const left = r.trk.get(id) as Progress;
-      if (left.state === 'snapshot') forgetSnapshot(left);
-      else left.becomeProbe();
+    for (const id of affectedTargetsOf(r, m.from)) {
+      const target = r.trk.get(id) as Progress;
+      if (target.state === 'snapshot') forgetSnapshot(target);
+      else target.becomeProbe();
       sendAppend(r, id);
     }
   }

@@ -1,6 +1,6 @@
 import { SHARED_EMPTY_LIST, sliceOrSharedEmpty } from '../base/lists.ts';
 import { entriesSize } from './entry.ts';
-import { broken } from './invariant.ts';
+import { failInvariant } from './invariant.ts';
 import { COMPACTED, limitSize, UNAVAILABLE, type MemoryStorage } from './storage.ts';
 import type { Entry, LogSink, Snapshot } from './types.ts';
 import { Unstable } from './unstable.ts';
@@ -109,10 +109,10 @@ export class RaftLog {
    * `index`. A returned term of 0 means that the search left the log.
    */
   findConflictByTerm(index: number, term: number): { readonly index: number; readonly term: number } {
-    for (let at = index; at > 0; at--) {
-      const ours = this.termAt(at);
-      if (ours < 0) return { index: at, term: 0 };
-      if (ours <= term) return { index: at, term: ours };
+    for (let position = index; position > 0; position--) {
+      const ours = this.termAt(position);
+      if (ours < 0) return { index: position, term: 0 };
+      if (ours <= term) return { index: position, term: ours };
     }
     return { index: 0, term: 0 };
   }
@@ -122,7 +122,7 @@ export class RaftLog {
     if (entries.length === 0) return;
     const after = (entries[0] as Entry).index - 1;
     if (after < this.committed)
-      broken(`append after ${after} would overwrite committed entries up to ${this.committed}`);
+      failInvariant(`append after ${after} would overwrite committed entries up to ${this.committed}`);
     this.unstable.truncateAndAppend(entries);
   }
 
@@ -137,7 +137,7 @@ export class RaftLog {
       const conflict = this.findConflict(entries);
       if (conflict > 0) {
         if (conflict <= this.committed)
-          broken(`entry ${conflict} conflicts with committed ${this.committed}`);
+          failInvariant(`entry ${conflict} conflicts with committed ${this.committed}`);
         const skip = conflict - prevIndex - 1;
         this.append(skip === 0 ? entries : entries.slice(skip));
       }
@@ -150,7 +150,7 @@ export class RaftLog {
   commitTo(index: number): void {
     if (index <= this.committed) return;
     if (index > this.lastIndex) {
-      broken(`commit ${index} is beyond the last index ${this.lastIndex}: log corrupt or lost?`);
+      failInvariant(`commit ${index} is beyond the last index ${this.lastIndex}: log corrupt or lost?`);
     }
     this.committed = index;
   }
@@ -166,8 +166,8 @@ export class RaftLog {
   /** Returns the entries `[low, high)`, up to `maxSize` encoded bytes but at least one. The range must be inside the log. */
   slice(low: number, high: number, maxSize: number): readonly Entry[] {
     if (low >= high) return SHARED_EMPTY_LIST;
-    if (low < this.firstIndex) broken(`entries from ${low} are compacted`);
-    if (high > this.lastIndex + 1) broken(`entries before ${high} do not exist`);
+    if (low < this.firstIndex) failInvariant(`entries from ${low} are compacted`);
+    if (high > this.lastIndex + 1) failInvariant(`entries before ${high} do not exist`);
     const { offset, entries } = this.unstable;
     if (low >= offset) return limitSize(sliceOrSharedEmpty(entries, low - offset, high - offset), maxSize);
     const cut = Math.min(high, offset);
@@ -201,13 +201,13 @@ export class RaftLog {
   nextCommitted(allowUnstable: boolean): readonly Entry[] {
     if (!this.hasNextCommitted(allowUnstable)) return SHARED_EMPTY_LIST;
     const budget = this.maxApplyingSize - this.applyingSize;
-    if (budget <= 0) broken('applying is not paused although the budget is used up');
+    if (budget <= 0) failInvariant('applying is not paused although the budget is used up');
     return this.slice(this.applying + 1, this.maxAppliable(allowUnstable) + 1, budget);
   }
 
   /** Records that the entries up to `index`, of `size` encoded bytes, were passed to the application. */
   acceptApplying(index: number, size: number, allowUnstable: boolean): void {
-    if (index > this.committed) broken(`applying ${index} beyond committed ${this.committed}`);
+    if (index > this.committed) failInvariant(`applying ${index} beyond committed ${this.committed}`);
     this.applying = index;
     this.applyingSize += size;
     this.applyingPaused =
@@ -217,7 +217,7 @@ export class RaftLog {
   /** Records that the entries up to `index`, of `size` encoded bytes, were applied. */
   appliedTo(index: number, size: number): void {
     if (index > this.committed || index < this.applied) {
-      broken(`applied ${index} outside of [${this.applied}, ${this.committed}]`);
+      failInvariant(`applied ${index} outside of [${this.applied}, ${this.committed}]`);
     }
     this.applied = index;
     if (this.applying < index) this.applying = index;

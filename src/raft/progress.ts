@@ -9,23 +9,23 @@ export interface RelayProgress {
   /** The peer that was last asked to forward entries to the follower, or 0 if the leader sent them directly. */
   readonly agent: number;
   /** True if the follower was the last agent of its zone. Kept only under the `sticky` policy. */
-  readonly serves: boolean;
+  readonly isLastAgent: boolean;
   /** True if the follower missed entries that its agent was to forward. For now the leader sends them directly. */
   readonly missed: boolean;
   /**
    * The follower's match index when a neighbour was last asked to catch it up, or −1. While it is unchanged, no neighbour is asked again.
    */
-  readonly askedAt: number;
+  readonly catchUpMatch: number;
   /** True if the follower was active in the interval before the last quorum check. */
-  readonly heardBefore: boolean;
+  readonly wasActive: boolean;
   /** The last index sent to the follower, directly or through an agent, as of the last heartbeat without a read context. */
-  readonly sentAtBeat: number;
+  readonly lastSentAtHeartbeat: number;
   /** The last index sent to the follower, as of the leader's last tick. */
   readonly sentAtTick: number;
   /** The last index sent to the follower, as of the tick before the last. An agent has had a whole tick to forward it. */
   readonly overdue: number;
   /** The index that the leader last checked on the follower with an empty append, or −1. */
-  readonly followedUp: number;
+  readonly checkedIndex: number;
 }
 
 /**

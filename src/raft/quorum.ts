@@ -33,12 +33,12 @@ export function majorityCommitted(voters: readonly PeerId[], acks: Acks): number
   for (let i = 0; i < n; i++) {
     const ack = acks.get(voters[i] as PeerId);
     const match = ack === undefined ? 0 : ack.match;
-    let at = i;
-    while (at > 0 && (scratch[at - 1] as number) > match) {
-      scratch[at] = scratch[at - 1] as number;
-      at--;
+    let index = i;
+    while (index > 0 && (scratch[index - 1] as number) > match) {
+      scratch[index] = scratch[index - 1] as number;
+      index--;
     }
-    scratch[at] = match;
+    scratch[index] = match;
   }
   return scratch[n - majoritySize(n)] as number;
 }

@@ -1,6 +1,6 @@
 import { assert } from '../base/assert.ts';
 import { SHARED_EMPTY_LIST } from '../base/lists.ts';
-import { resolveConfig, type Config, type SettledConfig } from './config.ts';
+import { resolveConfig, type Config, type ResolvedConfig } from './config.ts';
 import { Raft, type LogFetch } from './core.ts';
 import { whyNoVote, type VoteRefusal } from './election.ts';
 import { makeEntry } from './entry.ts';
@@ -10,9 +10,9 @@ import { applyConfChange } from './membership.ts';
 import { isLocalThread, isLocalType, isResponseType, makeMessage, proposal } from './message.ts';
 import type { Progress } from './progress.ts';
 import { confChangeEntry } from './propose.ts';
-import { hasReady, hasWork, Owed, takeMessages, takeReady, type Ready } from './ready.ts';
+import { hasReady, hasWork, PendingAdvance, takeMessages, takeReady, type Ready } from './ready.ts';
 import { onRelayRead } from './relay-agent.ts';
-import { sendOwedSnapshots } from './relay-snapshots.ts';
+import { sendRequestedSnapshots } from './relay-snapshots.ts';
 import { whyDirect, type DirectReason } from './relay.ts';
 import { onEntriesFetched } from './replication.ts';
 import { requestSnapshot } from './snapshot-request.ts';
@@ -36,7 +36,7 @@ import {
 } from './types.ts';
 
 /** Replacements for parts of a peer when it is cloned. */
-export interface CloneParts {
+export interface CloneOverrides {
   /** The clone's storage; default a clone of the original's. */
   readonly storage?: MemoryStorage;
   /** The clone's log sink; default the original's. */
@@ -44,7 +44,7 @@ export interface CloneParts {
 }
 
 /** The members of a peer's state that the application may use. */
-type Shown =
+type PublicMember =
   | 'id'
   | 'role'
   | 'term'
@@ -61,13 +61,13 @@ type Shown =
  * One peer of a Raft group, as the application sees it: messages and ticks go in, and {@link Ready} comes out. A peer reads no clock, does
  * no I/O and uses only seeded randomness, so equal inputs give equal outputs.
  */
-export type RawNode = Readonly<Omit<Node, Exclude<keyof Raft, Shown>>>;
+export type RawNode = Readonly<Omit<Node, Exclude<keyof Raft, PublicMember>>>;
 
 /** A peer's state with its public methods. The application sees it as a {@link RawNode}. */
 class Node extends Raft {
-  private owed = new Owed();
+  private pendingAdvance = new PendingAdvance();
   /** True if the last Ready has work that `advance()` must confirm. */
-  private owes = false;
+  private needsAdvance = false;
 
   /** The durable part of the log. */
   get storage(): MemoryStorage {
@@ -192,29 +192,30 @@ class Node extends Raft {
 
   /** Returns the pending work and marks it as taken, so that the next call returns only newer work. */
   ready(): Ready {
-    assert(!this.owes, 'ready() again before advance()');
+    assert(!this.needsAdvance, 'ready() again before advance()');
     if (!hasWork(this)) return takeMessages(this);
-    const ready = takeReady(this, this.owed);
-    this.owes = !this.settings.asyncStorageWrites && !this.owed.isEmpty();
+    const ready = takeReady(this, this.pendingAdvance);
+    this.needsAdvance = !this.settings.asyncStorageWrites && !this.pendingAdvance.isEmpty();
     return ready;
   }
 
   /** Confirms that the last {@link Ready} has been handled. Not allowed with asynchronous storage writes. */
   advance(): void {
     assert(!this.settings.asyncStorageWrites, 'advance() with asynchronous storage writes');
-    if (this.owes) this.confirm();
+    if (this.needsAdvance) this.confirm();
   }
 
   private confirm(): void {
-    const { owed } = this;
-    this.owes = false;
-    const { promises, index, snapshot, applied } = owed;
-    owed.promises = SHARED_EMPTY_LIST;
-    owed.index = 0;
-    owed.snapshot = null;
-    owed.applied = SHARED_EMPTY_LIST;
-    for (let i = 0; i < promises.length; i++) step(this, promises[i] as Message);
-    if (index !== 0 || snapshot !== null) confirmAppend(this, owed.term, index, owed.logTerm, snapshot);
+    const { pendingAdvance } = this;
+    this.needsAdvance = false;
+    const { responses, index, snapshot, applied } = pendingAdvance;
+    pendingAdvance.responses = SHARED_EMPTY_LIST;
+    pendingAdvance.index = 0;
+    pendingAdvance.snapshot = null;
+    pendingAdvance.applied = SHARED_EMPTY_LIST;
+    for (let i = 0; i < responses.length; i++) step(this, responses[i] as Message);
+    if (index !== 0 || snapshot !== null)
+      confirmAppend(this, pendingAdvance.term, index, pendingAdvance.logTerm, snapshot);
     if (applied.length > 0) confirmApplied(this, applied);
   }
 
@@ -322,7 +323,7 @@ class Node extends Raft {
 
   /** Reports that the application has created the requested snapshot. It is sent to any peers for which the leader asked this one. */
   snapshotMade(): void {
-    sendOwedSnapshots(this);
+    sendRequestedSnapshots(this);
   }
 
   /** Calls `visit` with each member's progress, in order of id. Does nothing unless this peer is the leader. */
@@ -337,18 +338,18 @@ class Node extends Raft {
   }
 
   /** Returns an independent copy. Containers are copied; entries, payloads and settings are shared. */
-  clone(parts?: CloneParts): RawNode {
-    const storage = parts?.storage ?? this.log.storage.clone();
-    const sink = parts?.logger === undefined ? this.sink : parts.logger;
+  clone(overrides?: CloneOverrides): RawNode {
+    const storage = overrides?.storage ?? this.log.storage.clone();
+    const sink = overrides?.logger === undefined ? this.sink : overrides.logger;
     const copy = new Node(this.id, this.settings, this.rng, storage, sink).copyFrom(this);
-    copy.owed = this.owed.clone();
-    copy.owes = this.owes;
+    copy.pendingAdvance = this.pendingAdvance.clone();
+    copy.needsAdvance = this.needsAdvance;
     return copy;
   }
 }
 
 /** Starts or restarts a peer. Term, vote, log and membership come from `config.storage`. */
-export function startNode(config: Config | SettledConfig): RawNode {
+export function startNode(config: Config | ResolvedConfig): RawNode {
   assert(config.id > 0, 'a peer id is positive');
   const settings = 'settings' in config ? config.settings : resolveConfig(config);
   const node = new Node(config.id, settings, config.rng, config.storage, config.logger ?? null);

@@ -41,9 +41,9 @@ export interface Ready {
  * The confirmations that `advance()` gives a peer with synchronous storage after a Ready is handled. With asynchronous writes, the storage
  * threads send the same confirmations as messages.
  */
-export class Owed {
+export class PendingAdvance {
   /** Responses to the peer itself: a candidate's vote for itself, and a leader's acknowledgement of its own entries. */
-  promises: readonly Message[] = SHARED_EMPTY_LIST;
+  responses: readonly Message[] = SHARED_EMPTY_LIST;
   /** The peer's term when the Ready was taken. */
   term = 0;
   /** The last index of the write, or 0 if it has no entries. */
@@ -56,14 +56,14 @@ export class Owed {
   /** True if `advance()` has nothing to confirm. */
   isEmpty(): boolean {
     return (
-      this.promises.length === 0 && this.index === 0 && this.snapshot === null && this.applied.length === 0
+      this.responses.length === 0 && this.index === 0 && this.snapshot === null && this.applied.length === 0
     );
   }
 
   /** Returns a copy that shares messages and entries. */
-  clone(): Owed {
-    const copy = new Owed();
-    copy.promises = sliceOrSharedEmpty(this.promises);
+  clone(): PendingAdvance {
+    const copy = new PendingAdvance();
+    copy.responses = sliceOrSharedEmpty(this.responses);
     copy.term = this.term;
     copy.index = this.index;
     copy.logTerm = this.logTerm;
@@ -73,12 +73,12 @@ export class Owed {
   }
 }
 
-function promised(r: Raft): boolean {
+function termOrVoteChanged(r: Raft): boolean {
   return r.term !== r.prevTerm || r.vote !== r.prevVote;
 }
 
 function hardStateChanged(r: Raft): boolean {
-  return promised(r) || r.log.committed !== r.prevCommit;
+  return termOrVoteChanged(r) || r.log.committed !== r.prevCommit;
 }
 
 function softStateChanged(r: Raft): boolean {
@@ -136,20 +136,20 @@ export function takeMessages(r: Raft): Ready {
 /**
  * Returns the pending work of `r`, and marks it as in progress. With synchronous storage, it also records what `advance()` must confirm.
  */
-export function takeReady(r: Raft, owed: Owed): Ready {
+export function takeReady(r: Raft, pendingAdvance: PendingAdvance): Ready {
   const { log } = r;
   const { asyncStorageWrites } = r.settings;
   const entries = log.unstable.nextEntries();
   const committedEntries = log.nextCommitted(!asyncStorageWrites);
   const snapshot = log.unstable.nextSnapshot();
-  const sync = entries.length > 0 || promised(r);
+  const sync = entries.length > 0 || termOrVoteChanged(r);
   const softState = softStateChanged(r) ? acceptSoftState(r) : null;
   const hardState = hardStateChanged(r) ? acceptHardState(r) : null;
   const { readStates, msgs } = r;
-  const promises = r.msgsAfterAppend ?? SHARED_EMPTY_LIST;
+  const responses = r.msgsAfterAppend ?? SHARED_EMPTY_LIST;
   if (readStates !== null) r.readStates = null;
   if (msgs !== null) r.msgs = null;
-  if (promises !== SHARED_EMPTY_LIST) r.msgsAfterAppend = null;
+  if (responses !== SHARED_EMPTY_LIST) r.msgsAfterAppend = null;
   const out: Ready = {
     softState,
     hardState,
@@ -158,8 +158,8 @@ export function takeReady(r: Raft, owed: Owed): Ready {
     snapshot,
     committedEntries,
     messages: asyncStorageWrites
-      ? withApplyWork(r, withAppendWork(r, msgs, promises, entries, hardState, snapshot), committedEntries)
-      : withPromises(r, msgs, promises, snapshot, committedEntries, owed),
+      ? withApplyWork(r, withAppendWork(r, msgs, responses, entries, hardState, snapshot), committedEntries)
+      : withResponses(r, msgs, responses, snapshot, committedEntries, pendingAdvance),
     mustSync: sync,
   };
   log.unstable.acceptInProgress();
@@ -171,27 +171,27 @@ export function takeReady(r: Raft, owed: Owed): Ready {
 }
 
 /** Returns the messages of a synchronous Ready, with append and vote responses last. Responses to the peer itself wait for `advance()`. */
-function withPromises(
+function withResponses(
   r: Raft,
   msgs: Message[] | null,
-  promises: readonly Message[],
+  responses: readonly Message[],
   snapshot: Snapshot | null,
   committed: readonly Entry[],
-  owed: Owed,
+  pendingAdvance: PendingAdvance,
 ): readonly Message[] {
   let out = msgs;
-  for (let i = 0; i < promises.length; i++) {
-    const m = promises[i] as Message;
-    if (m.to === r.id) owed.promises = appendedTo(owed.promises, m);
+  for (let i = 0; i < responses.length; i++) {
+    const m = responses[i] as Message;
+    if (m.to === r.id) pendingAdvance.responses = appendedTo(pendingAdvance.responses, m);
     else out = appendedTo(out ?? SHARED_EMPTY_LIST, m);
   }
   if (r.log.unstable.entries.length > 0) {
-    owed.index = r.log.lastIndex;
-    owed.logTerm = r.log.lastTerm();
+    pendingAdvance.index = r.log.lastIndex;
+    pendingAdvance.logTerm = r.log.lastTerm();
   }
-  owed.term = r.term;
-  owed.snapshot = snapshot;
-  owed.applied = committed;
+  pendingAdvance.term = r.term;
+  pendingAdvance.snapshot = snapshot;
+  pendingAdvance.applied = committed;
   return out ?? SHARED_EMPTY_LIST;
 }
 
@@ -199,12 +199,12 @@ function withPromises(
 function withAppendWork(
   r: Raft,
   msgs: Message[] | null,
-  promises: readonly Message[],
+  responses: readonly Message[],
   entries: readonly Entry[],
   hardState: HardState | null,
   snapshot: Snapshot | null,
 ): readonly Message[] {
-  const write = entries.length > 0 || hardState !== null || snapshot !== null || promises.length > 0;
+  const write = entries.length > 0 || hardState !== null || snapshot !== null || responses.length > 0;
   if (!write) return msgs ?? SHARED_EMPTY_LIST;
   const m: Draft = draft('MsgStorageAppend', r.id, APPEND_THREAD);
   m.entries = entries;
@@ -217,9 +217,9 @@ function withAppendWork(
   // The leader's acknowledgement to itself goes before the `MsgStorageAppendResp`, which drops the entries from memory.
   if (r.log.unstable.entries.length > 0 || snapshot !== null) {
     m.responses =
-      promises.length === 0 ? [appendResponse(r, snapshot)] : [...promises, appendResponse(r, snapshot)];
+      responses.length === 0 ? [appendResponse(r, snapshot)] : [...responses, appendResponse(r, snapshot)];
   } else {
-    m.responses = promises;
+    m.responses = responses;
   }
   return appendedTo(msgs ?? SHARED_EMPTY_LIST, m);
 }

@@ -1,7 +1,7 @@
 import { appendedTo } from '../base/lists.ts';
 import type { LogFetch, Raft } from './core.ts';
 import { endOf } from './message.ts';
-import { owesSnapshot } from './relay-snapshots.ts';
+import { queueSnapshotRequest } from './relay-snapshots.ts';
 import { NONE, type Message, type PeerId } from './types.ts';
 
 /** The agent's side of follower replication: forwarding the leader's entries to other peers in its zone (`relay.ts`). */
@@ -11,25 +11,25 @@ import { NONE, type Message, type PeerId } from './types.ts';
  * receiver, sends the requested snapshot or entries.
  */
 export function onRequest(r: Raft, m: Message): void {
-  if (m.vote !== NONE && m.vote !== r.id) r.leave({ ...m, to: m.vote, vote: NONE });
-  else if (m.responses[0]?.type === 'MsgSnap') owesSnapshot(r, m);
+  if (m.vote !== NONE && m.vote !== r.id) r.sendNow({ ...m, to: m.vote, vote: NONE });
+  else if (m.responses[0]?.type === 'MsgSnap') queueSnapshotRequest(r, m);
   else relay(r, m, r.log.matchTerm(m.index, m.logTerm));
 }
 
 /**
- * Forwards the entries of the broadcast `m` from the agent's own log, on the leader's behalf. `taken` is true if that log matches the
+ * Forwards the entries of the broadcast `m` from the agent's own log, on the leader's behalf. `isAppended` is true if that log matches the
  * leader's up to the end of `m`. If the agent cannot supply a target's entries, it sends an empty append. A target that rejects it responds
  * to the leader, which then serves it directly.
  */
-export function relay(r: Raft, m: Message, taken: boolean): void {
+export function relay(r: Raft, m: Message, isAppended: boolean): void {
   const { log, settings } = r;
-  if (!taken && settings.relay?.onReject === 'abort') return;
+  if (!isAppended && settings.relay?.onReject === 'abort') return;
   // Forward only up to the end of `m`. Beyond that, this log may still have entries of a deposed leader.
   const end = endOf(m);
   for (const head of m.responses) {
     // In `ranges` mode the header has no term. The agent's log supplies it, provided that the log matches the leader's.
     const isRange = head.logTerm === 0 && head.index > 0;
-    const logTerm = isRange && taken ? log.termOrZero(head.index) : head.logTerm;
+    const logTerm = isRange && isAppended ? log.termOrZero(head.index) : head.logTerm;
     if (isRange && logTerm === 0) continue;
     const out = r.draft('MsgApp', head.to);
     out.from = m.from;
@@ -37,7 +37,7 @@ export function relay(r: Raft, m: Message, taken: boolean): void {
     out.index = head.index;
     out.logTerm = logTerm;
     out.commit = m.commit;
-    if (taken && log.matchTerm(head.index, logTerm)) {
+    if (isAppended && log.matchTerm(head.index, logTerm)) {
       const low = head.index + 1;
       if (settings.asyncLogFetch && low < log.unstable.offset && log.storage.isCold(low)) {
         r.fetches = appendedTo(r.fetches, {
@@ -51,9 +51,9 @@ export function relay(r: Raft, m: Message, taken: boolean): void {
       }
       out.entries = log.slice(low, end + 1, settings.maxSizePerMsg);
     }
-    if (settings.relay?.after === 'fsync') r.promise(out);
-    else r.leave(out);
-    if (!settings.rules.relayOwnAck) answerFor(r, head.to, m, end);
+    if (settings.relay?.after === 'fsync') r.sendAfterPersist(out);
+    else r.sendNow(out);
+    if (!settings.rules.relayOwnAck) ackForTarget(r, head.to, m, end);
   }
 }
 
@@ -67,14 +67,14 @@ export function onRelayRead(r: Raft, { low, high, maxBytes, relay: waiting }: Lo
   const { log } = r;
   if (!log.matchTerm(waiting.index, waiting.logTerm) || low < log.firstIndex) return;
   const end = Math.min(high, log.lastIndex + 1);
-  r.leave({ ...waiting, term: r.term, entries: log.slice(low, end, maxBytes) });
+  r.sendNow({ ...waiting, term: r.term, entries: log.slice(low, end, maxBytes) });
 }
 
 /** Acknowledges on behalf of a target. This is the faulty behaviour without the rule `relay-own-ack`. */
-function answerFor(r: Raft, target: PeerId, m: Message, end: number): void {
+function ackForTarget(r: Raft, target: PeerId, m: Message, end: number): void {
   const ack = r.draft('MsgAppResp', m.from);
   ack.from = target;
   ack.term = m.term;
   ack.index = end;
-  r.promise(ack);
+  r.sendAfterPersist(ack);
 }

@@ -1,7 +1,7 @@
 import { SHARED_EMPTY_LIST } from '../base/lists.ts';
 import type { Raft } from './core.ts';
 import type { Progress } from './progress.ts';
-import { chooseAgent, isHeard, note, type SnapshotSource } from './relay.ts';
+import { chooseAgent, isRecentlyActive, updateRelay, type SnapshotSource } from './relay.ts';
 import { NONE, type ConfState, type Message, type PeerId, type Snapshot } from './types.ts';
 
 /**
@@ -20,7 +20,7 @@ export function delegateSnapshot(r: Raft, to: PeerId, pr: Progress): boolean {
   const { relay } = r.settings;
   if (relay === null || relay.snapshotFrom === 'leader') return false;
   // A peer that requested a snapshot distrusts its own data, so it gets the leader's.
-  if (pr.requestedSnapshot !== 0 || pr.relay?.askedAt === pr.match) return false;
+  if (pr.requestedSnapshot !== 0 || pr.relay?.catchUpMatch === pr.match) return false;
   const source = sourceOf(r, to, pr, relay.snapshotFrom);
   if (source === NONE) return false;
   const least = r.log.firstIndex - 1;
@@ -29,8 +29,8 @@ export function delegateSnapshot(r: Raft, to: PeerId, pr: Progress): boolean {
   m.index = least;
   m.logTerm = r.log.termOrZero(least);
   m.responses = [{ ...r.draft('MsgSnap', to), term: r.term }];
-  r.leave(m);
-  note(pr, { agent: source, askedAt: pr.match });
+  r.sendNow(m);
+  updateRelay(pr, { agent: source, catchUpMatch: pr.match });
   pr.becomeSnapshot(least);
   return true;
 }
@@ -39,7 +39,7 @@ function sourceOf(r: Raft, to: PeerId, { zone }: Progress, from: SnapshotSource)
   const own = r.trk.get(r.id)?.zone ?? 0;
   if (own === 0 || zone === 0 || zone === own) return NONE;
   const near = r.trk.progress
-    .filter((pr) => pr.id !== to && pr.zone === zone && pr.state === 'replicate' && isHeard(pr))
+    .filter((pr) => pr.id !== to && pr.zone === zone && pr.state === 'replicate' && isRecentlyActive(pr))
     .map(({ id }) => id);
   if (from === 'agent') return chooseAgent(r, near, zone, r.settings.relay?.agent ?? 'first');
   const matchOf = (id: PeerId): number => r.trk.get(id)?.match ?? 0;
@@ -47,36 +47,36 @@ function sourceOf(r: Raft, to: PeerId, { zone }: Progress, from: SnapshotSource)
 }
 
 /** Queues the leader's request to send another peer a snapshot, which may have to be created first. */
-export function owesSnapshot(r: Raft, request: Message): void {
-  r.snapshotsOwed = [...r.snapshotsOwed, request];
-  sendOwedSnapshots(r);
+export function queueSnapshotRequest(r: Raft, request: Message): void {
+  r.snapshotRequests = [...r.snapshotRequests, request];
+  sendRequestedSnapshots(r);
 }
 
 /** Sends the requested snapshots that are available now, or rejects those that would not help. Requests of older terms are dropped. */
-export function sendOwedSnapshots(r: Raft): void {
-  const { snapshotsOwed } = r;
-  if (snapshotsOwed.length === 0) return;
-  r.snapshotsOwed = SHARED_EMPTY_LIST;
-  for (const request of snapshotsOwed) {
+export function sendRequestedSnapshots(r: Raft): void {
+  const { snapshotRequests } = r;
+  if (snapshotRequests.length === 0) return;
+  r.snapshotRequests = SHARED_EMPTY_LIST;
+  for (const request of snapshotRequests) {
     const [head] = request.responses;
     if (head === undefined || request.term !== r.term) continue;
     const snapshot = r.log.hasPendingSnapshot() ? null : r.log.storage.snapshot(0);
     if (snapshot === null && !r.log.hasPendingSnapshot()) {
-      r.snapshotsOwed = [...r.snapshotsOwed, request];
-    } else if (snapshot === null || !serves(snapshot, request.index, head.to)) {
+      r.snapshotRequests = [...r.snapshotRequests, request];
+    } else if (snapshot === null || !isUsableSnapshot(snapshot, request.index, head.to)) {
       const answer = r.draft('MsgBroadcastResp', request.from);
       answer.term = r.term;
       answer.reject = true;
       answer.responses = request.responses;
-      r.leave(answer);
+      r.sendNow(answer);
     } else {
-      r.leave({ ...head, snapshot });
+      r.sendNow({ ...head, snapshot });
     }
   }
 }
 
 /** True if the leader's log continues from the snapshot, and the snapshot's membership includes the target. */
-function serves({ index, confState }: Snapshot, least: number, target: PeerId): boolean {
+function isUsableSnapshot({ index, confState }: Snapshot, least: number, target: PeerId): boolean {
   return index >= least && isMember(confState, target);
 }
 

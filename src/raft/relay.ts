@@ -93,35 +93,35 @@ function whyNotShared(r: Raft, pr: Progress | undefined): DirectReason | null {
 
 /** True if the peer may act as an agent: it is a voter and was recently active. */
 function mayRelay(pr: Progress): boolean {
-  return !pr.isLearner && isHeard(pr);
+  return !pr.isLearner && isRecentlyActive(pr);
 }
 
 /**
  * True if the peer has responded in this quorum-check interval or the previous one. Each check clears `recentActive`, so that is not
  * enough.
  */
-export function isHeard(pr: Progress): boolean {
-  return pr.recentActive || pr.relay?.heardBefore === true;
+export function isRecentlyActive(pr: Progress): boolean {
+  return pr.recentActive || pr.relay?.wasActive === true;
 }
 
-const NOTHING_YET: RelayProgress = {
-  ...{ agent: 0, serves: false, missed: false, askedAt: -1, heardBefore: false },
-  ...{ sentAtBeat: 0, sentAtTick: 0, overdue: 0, followedUp: -1 },
+const INITIAL_RELAY_PROGRESS: RelayProgress = {
+  ...{ agent: 0, isLastAgent: false, missed: false, catchUpMatch: -1, wasActive: false },
+  ...{ lastSentAtHeartbeat: 0, sentAtTick: 0, overdue: 0, checkedIndex: -1 },
 };
 
 /** Updates a peer's follower-replication state with the given fields. */
-export function note(pr: Progress, news: Partial<RelayProgress>): void {
-  pr.relay = { ...(pr.relay ?? NOTHING_YET), ...news };
+export function updateRelay(pr: Progress, changes: Partial<RelayProgress>): void {
+  pr.relay = { ...(pr.relay ?? INITIAL_RELAY_PROGRESS), ...changes };
 }
 
 /** At a quorum check, remembers whether the peer was active, so that it can remain an agent, and clears `missed`. */
-export function noteCheck(pr: Progress): void {
-  note(pr, { heardBefore: pr.recentActive, missed: false });
+export function onQuorumCheck(pr: Progress): void {
+  updateRelay(pr, { wasActive: pr.recentActive, missed: false });
 }
 
 /** Records the last index sent before a heartbeat without a read context. The heartbeat's response triggers a check for that index. */
-export function noteBeat(pr: Progress): void {
-  note(pr, { sentAtBeat: pr.next - 1 });
+export function onHeartbeatSent(pr: Progress): void {
+  updateRelay(pr, { lastSentAtHeartbeat: pr.next - 1 });
 }
 
 /**
@@ -132,8 +132,8 @@ export function tickTargets(r: Raft, settings: RelaySettings): void {
   for (const pr of r.trk.progress) {
     if (pr.relay === null) continue;
     const overdue = pr.relay.sentAtTick;
-    note(pr, { overdue, sentAtTick: pr.next - 1 });
-    if (settings.after === 'fsync') followUp(r, pr, overdue);
+    updateRelay(pr, { overdue, sentAtTick: pr.next - 1 });
+    if (settings.after === 'fsync') checkTarget(r, pr, overdue);
   }
 }
 
@@ -151,23 +151,23 @@ export function mergeByZone(r: Raft, from: number, settings: RelaySettings): voi
       zone,
       settings.agent,
     );
-    const carrier = group.find(({ to }) => to === agent);
-    if (carrier === undefined) continue;
+    const agentAppend = group.find(({ to }) => to === agent);
+    if (agentAppend === undefined) continue;
     if (settings.agent === 'sticky') keepAgent(r, zone, agent);
-    const end = endOf(carrier);
+    const end = endOf(agentAppend);
     // A peer whose append ends after the agent's is served directly.
-    const targets = group.filter((m) => m !== carrier && endOf(m) <= end);
+    const targets = group.filter((m) => m !== agentAppend && endOf(m) <= end);
     if (targets.length === 0) continue;
-    for (const { to } of targets) note(r.trk.get(to) as Progress, { agent: carrier.to });
+    for (const { to } of targets) updateRelay(r.trk.get(to) as Progress, { agent: agentAppend.to });
     if (settings.mode === 'pull') {
-      for (const m of targets) msgs[msgs.indexOf(m, from)] = requestOf(r, m, m.to, carrier.to);
+      for (const m of targets) msgs[msgs.indexOf(m, from)] = requestOf(r, m, m.to, agentAppend.to);
       continue;
     }
-    const merged = broadcastOf(r, carrier, targets, settings.mode);
+    const merged = broadcastOf(r, agentAppend, targets, settings.mode);
     let kept = from;
     for (let i = from; i < msgs.length; i++) {
       const m = msgs[i] as Message;
-      if (!targets.includes(m)) msgs[kept++] = m === carrier ? merged : m;
+      if (!targets.includes(m)) msgs[kept++] = m === agentAppend ? merged : m;
     }
     msgs.length = kept;
   }
@@ -179,7 +179,7 @@ function appendsByZone(r: Raft, msgs: readonly Message[], from: number, own: num
   for (let i = from; i < msgs.length; i++) {
     const m = msgs[i] as Message;
     const pr = r.trk.get(m.to) as Progress;
-    note(pr, { agent: 0 });
+    updateRelay(pr, { agent: 0 });
     // A probe needs a prompt response, and an empty append is tiny, so both are sent directly.
     if (m.type !== 'MsgApp' || m.entries.length === 0 || pr.state !== 'replicate') continue;
     if (pr.relay?.missed === true) continue;
@@ -197,14 +197,14 @@ export function shareCatchUp(r: Raft, from: number, id: PeerId): void {
   const pr = trk.get(id);
   const own = trk.get(r.id)?.zone ?? 0;
   if (msgs === null || pr === undefined || own === 0 || pr.zone === 0 || pr.zone === own) return;
-  if (pr.relay?.missed === true || pr.relay?.askedAt === pr.match) return;
+  if (pr.relay?.missed === true || pr.relay?.catchUpMatch === pr.match) return;
   for (let i = from; i < msgs.length; i++) {
     const m = msgs[i] as Message;
     if (m.type !== 'MsgApp' || m.to !== id || m.entries.length === 0) continue;
     const agent = neighbourWith(r, pr, endOf(m));
     if (agent === NONE) continue;
     msgs[i] = requestOf(r, m, agent, NONE);
-    note(pr, { agent, askedAt: pr.match });
+    updateRelay(pr, { agent, catchUpMatch: pr.match });
   }
 }
 
@@ -254,7 +254,7 @@ export function chooseAgent(r: Raft, ids: readonly PeerId[], zone: number, polic
     return candidates[((mixed ^ (mixed >>> 15)) >>> 0) % candidates.length] as PeerId;
   }
   if (policy === 'sticky') {
-    const before = candidates.find((id) => of(id).relay?.serves === true);
+    const before = candidates.find((id) => of(id).relay?.isLastAgent === true);
     if (before !== undefined) return before;
   }
   const sign = policy === 'min-match' ? -1 : 1;
@@ -265,17 +265,18 @@ export function chooseAgent(r: Raft, ids: readonly PeerId[], zone: number, polic
 function keepAgent(r: Raft, zone: number, agent: PeerId): void {
   for (const pr of r.trk.progress) {
     const serves = pr.id === agent;
-    if (pr.zone === zone && (pr.relay?.serves ?? false) !== serves) note(pr, { serves });
+    if (pr.zone === zone && (pr.relay?.isLastAgent ?? false) !== serves)
+      updateRelay(pr, { isLastAgent: serves });
   }
 }
 
-function broadcastOf(r: Raft, carrier: Message, targets: readonly Message[], mode: RelayMode): Message {
-  const m = r.draft('MsgBroadcast', carrier.to);
-  m.term = carrier.term;
-  m.index = carrier.index;
-  m.logTerm = carrier.logTerm;
-  m.entries = carrier.entries;
-  m.commit = carrier.commit;
+function broadcastOf(r: Raft, agentAppend: Message, targets: readonly Message[], mode: RelayMode): Message {
+  const m = r.draft('MsgBroadcast', agentAppend.to);
+  m.term = agentAppend.term;
+  m.index = agentAppend.index;
+  m.logTerm = agentAppend.logTerm;
+  m.entries = agentAppend.entries;
+  m.commit = agentAppend.commit;
   const ranges = mode === 'ranges';
   m.responses = targets.map((target) => ({
     ...target,
@@ -290,16 +291,16 @@ function broadcastOf(r: Raft, carrier: Message, targets: readonly Message[], mod
  * in flight would overtake them and be rejected. An agent that forwards at once has had a round trip for everything sent before that
  * heartbeat. Read heartbeats overlap, so their responses do not prove this. Returns false if the target needs a normal append.
  */
-export function askTarget(r: Raft, pr: Progress, context: string): boolean {
+export function checkTargetAfterHeartbeat(r: Raft, pr: Progress, context: string): boolean {
   if (pr.relay === null) return false;
   const hadTime = r.settings.relay?.after === 'append' && context === '';
-  return followUp(r, pr, hadTime ? pr.relay.sentAtBeat : pr.relay.overdue);
+  return checkTarget(r, pr, hadTime ? pr.relay.lastSentAtHeartbeat : pr.relay.overdue);
 }
 
 /**
  * Checks with an empty append that a target has `index`, unless it has acknowledged it. Returns false if the target needs a normal append.
  */
-function followUp(r: Raft, pr: Progress, index: number): boolean {
+function checkTarget(r: Raft, pr: Progress, index: number): boolean {
   if (!hasAgent(pr) || pr.state !== 'replicate') return false;
   if (pr.match >= index) return true;
   const logTerm = r.log.termAt(index);
@@ -309,19 +310,19 @@ function followUp(r: Raft, pr: Progress, index: number): boolean {
   m.index = index;
   m.logTerm = logTerm;
   m.commit = r.log.committed;
-  r.leave(m);
-  note(pr, { followedUp: index });
+  r.sendNow(m);
+  updateRelay(pr, { checkedIndex: index });
   return true;
 }
 
 /** Handles a target's rejection of the append after `index`. If that append was the leader's check, the target missed forwarded entries. */
 export function noticeMiss(r: Raft, pr: Progress, index: number): void {
-  if (!hasAgent(pr) || index !== pr.relay?.followedUp) return;
-  note(pr, { agent: 0, missed: r.settings.relay?.afterMiss === 'direct' });
+  if (!hasAgent(pr) || index !== pr.relay?.checkedIndex) return;
+  updateRelay(pr, { agent: 0, missed: r.settings.relay?.afterMiss === 'direct' });
 }
 
 /** Returns the targets of an unreachable agent that have unacknowledged entries or a snapshot, which may have been lost with the agent. */
-export function orphansOf(r: Raft, agent: PeerId): PeerId[] {
+export function affectedTargetsOf(r: Raft, agent: PeerId): PeerId[] {
   const orphans: PeerId[] = [];
   for (const pr of r.trk.progress) {
     const { id } = pr;

@@ -3,7 +3,7 @@ import { entriesSize, makeEntry, payloadsSize } from './entry.ts';
 import { hex, type Raft } from './core.ts';
 import { describeProgress, type Progress } from './progress.ts';
 import { delegateSnapshot } from './relay-snapshots.ts';
-import { mergeByZone, note, noteBeat } from './relay.ts';
+import { mergeByZone, updateRelay, onHeartbeatSent } from './relay.ts';
 import type { Entry, Message, PeerId } from './types.ts';
 
 /** Sends the next append, even an empty one: it carries the commit index and probes the follower's log. */
@@ -78,7 +78,7 @@ function queueAppend(r: Raft, to: PeerId, pr: Progress, prevTerm: number, entrie
   m.logTerm = prevTerm;
   m.entries = entries;
   m.commit = r.log.committed;
-  r.leave(m);
+  r.sendNow(m);
 }
 
 /** If the follower's next entries are cold, requests a fetch, pauses the follower and returns true. */
@@ -129,7 +129,7 @@ function maybeSendSnapshot(r: Raft, to: PeerId, pr: Progress): boolean {
       `term: ${snapshot.term}] to ${hex(to)} [${describeProgress(pr)}]`,
   );
   pr.becomeSnapshot(snapshot.index);
-  if (pr.relay !== null) note(pr, { agent: 0 });
+  if (pr.relay !== null) updateRelay(pr, { agent: 0 });
   r.sink?.(
     'debug',
     `${hex(r.id)} paused sending replication messages to ${hex(to)} [${describeProgress(pr)}]`,
@@ -160,9 +160,9 @@ export function broadcastHeartbeat(r: Raft): void {
     m.term = r.term;
     m.commit = pr.match < r.log.committed ? pr.match : r.log.committed;
     m.context = context;
-    r.leave(m);
+    r.sendNow(m);
     pr.sentCommit = m.commit;
-    if (r.settings.relay !== null && context === '') noteBeat(pr);
+    if (r.settings.relay !== null && context === '') onHeartbeatSent(pr);
   }
 }
 
@@ -210,7 +210,7 @@ export function appendProposals(r: Raft, proposals: readonly Entry[]): boolean {
   const ack = r.draft('MsgAppResp', r.id);
   ack.term = r.term;
   ack.index = index;
-  r.promise(ack);
+  r.sendAfterPersist(ack);
   return true;
 }
 

@@ -1,5 +1,5 @@
 import { hex, type Raft } from './core.ts';
-import { broken } from './invariant.ts';
+import { failInvariant } from './invariant.ts';
 import { votersOf } from './membership-config.ts';
 import { installConfState } from './membership.ts';
 import { acceptHardState } from './ready.ts';
@@ -14,7 +14,8 @@ export function startRaft(raft: Raft, applied: number): void {
   installConfState(raft, log.storage.confState());
   const { term, vote, commit } = log.storage.hardState;
   if (term !== 0 || vote !== NONE || commit !== 0) {
-    if (commit < log.committed || commit > log.lastIndex) broken(`commit ${commit} is outside of the log`);
+    if (commit < log.committed || commit > log.lastIndex)
+      failInvariant(`commit ${commit} is outside of the log`);
     log.committed = commit;
     raft.term = term;
     raft.vote = vote;

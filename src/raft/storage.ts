@@ -2,7 +2,7 @@ import { assert } from '../base/assert.ts';
 import { SHARED_EMPTY_LIST } from '../base/lists.ts';
 import { RecordList } from '../base/record-list.ts';
 import { entrySize } from './entry.ts';
-import { broken } from './invariant.ts';
+import { failInvariant } from './invariant.ts';
 import {
   EMPTY_CONF_STATE,
   NONE,
@@ -128,8 +128,8 @@ export class MemoryStorage {
 
   /** Returns the entries `[low, high)`, up to `maxSize` encoded bytes but at least one. The range must be inside the log. */
   slice(low: number, high: number, maxSize: number): Entry[] {
-    if (low <= this.compactedIndex) broken(`entries from ${low} are compacted`);
-    if (high > this.lastIndex() + 1) broken(`entries up to ${high} are beyond ${this.lastIndex()}`);
+    if (low <= this.compactedIndex) failInvariant(`entries from ${low} are compacted`);
+    if (high > this.lastIndex() + 1) failInvariant(`entries up to ${high} are beyond ${this.lastIndex()}`);
     const from = low - this.compactedIndex - 1;
     const to = from + high - low;
     return this.entries.slice(
@@ -143,7 +143,7 @@ export class MemoryStorage {
     const first = entries[0];
     if (first === undefined) return;
     if (first.index > this.lastIndex() + 1) {
-      broken(`append at ${first.index} leaves a gap after ${this.lastIndex()}`);
+      failInvariant(`append at ${first.index} leaves a gap after ${this.lastIndex()}`);
     }
     let skip = 0;
     if (first.index <= this.compactedIndex) {

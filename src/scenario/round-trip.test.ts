@@ -221,8 +221,8 @@ describe('what is written reads back the same', () => {
         fc.option(moment),
         fc.constantFrom(null, 'region:3', 'peer:3@2', 'capture:capture-a'),
         async (scenario, at, selection) => {
-          const print = at === null ? null : { steps: 2, digits: [7, 63] };
-          const link = await encodeLink(scenario, { at, selection }, print);
+          const fingerprint = at === null ? null : { steps: 2, digits: [7, 63] };
+          const link = await encodeLink(scenario, { at, selection }, fingerprint);
           const decoded = link.ok ? await decodeLink(link.value) : link;
           expect(decoded).toEqual({
             ok: true,
@@ -231,7 +231,7 @@ describe('what is written reads back the same', () => {
               view: { at, selection },
               unmodified: false,
               ignored: [],
-              origin: { print, mayDiffer: false },
+              origin: { linkFingerprint: fingerprint, mayDiffer: false },
             },
           });
         },

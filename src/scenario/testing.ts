@@ -108,26 +108,26 @@ async function bombLinks(): Promise<readonly string[]> {
 function changed(rng: Rng, link: string): string {
   let out = link;
   for (let n = 1 + rng.below(4); n > 0; n--) {
-    const at = rng.below(out.length);
-    out = out.slice(0, at) + String.fromCharCode(33 + rng.below(94)) + out.slice(at + 1);
+    const offset = rng.below(out.length);
+    out = out.slice(0, offset) + String.fromCharCode(33 + rng.below(94)) + out.slice(offset + 1);
   }
   return out;
 }
 
 function added(rng: Rng, link: string): string {
-  const at = rng.below(link.length + 1);
-  return link.slice(0, at) + pick(rng, STRANGE).repeat(1 + rng.below(3)) + link.slice(at);
+  const offset = rng.below(link.length + 1);
+  return link.slice(0, offset) + pick(rng, STRANGE).repeat(1 + rng.below(3)) + link.slice(offset);
 }
 
 function without(rng: Rng, link: string): string {
-  const at = rng.below(link.length);
-  return link.slice(0, at) + link.slice(at + 1 + rng.below(20));
+  const offset = rng.below(link.length);
+  return link.slice(0, offset) + link.slice(offset + 1 + rng.below(20));
 }
 
 function twice(rng: Rng, link: string): string {
-  const at = rng.below(link.length);
-  const end = at + 1 + rng.below(60);
-  return link.slice(0, end) + link.slice(at, end) + link.slice(end);
+  const offset = rng.below(link.length);
+  const end = offset + 1 + rng.below(60);
+  return link.slice(0, end) + link.slice(offset, end) + link.slice(end);
 }
 
 function flipped(rng: Rng, link: string): string {
@@ -135,8 +135,8 @@ function flipped(rng: Rng, link: string): string {
   if (!link.startsWith(RUN)) return changed(rng, link);
   const bytes = fromBase64url(link.slice(RUN.length, query < 0 ? undefined : query));
   for (let n = 1 + rng.below(3); n > 0; n--) {
-    const at = rng.below(bytes.length);
-    bytes[at] = (bytes[at] ?? 0) ^ (1 << rng.below(8));
+    const offset = rng.below(bytes.length);
+    bytes[offset] = (bytes[offset] ?? 0) ^ (1 << rng.below(8));
   }
   return RUN + toBase64url(bytes);
 }

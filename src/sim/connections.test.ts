@@ -165,16 +165,16 @@ test('under any faults, messages keep their order, are never lost unnoticed, and
     fc.property(fc.array(step, { minLength: 30, maxLength: 60 }), (steps) => {
       const world = connected({ backlogMessages: 4 });
       const b = world.process('b');
-      const sent: { life: number | null; breaks: number }[] = [];
-      const fates = new Map<number, DeliveryForecast>();
+      const sent: { incarnation: number | null; breaks: number }[] = [];
+      const outcomes = new Map<number, DeliveryForecast>();
       const received: number[] = [];
       let breaks = 0;
-      world.onDelivered = ({ to, message }, prospect) => {
+      world.onDelivered = ({ to, message }, forecast) => {
         const { n } = message as ToyMessage;
         if (to !== 'b') return;
-        fates.set(n, prospect);
-        if (prospect !== 'arrives' || b.health !== 'up') return;
-        expect(sent[n]?.life ?? b.incarnation).toBe(b.incarnation);
+        outcomes.set(n, forecast);
+        if (forecast !== 'arrives' || b.health !== 'up') return;
+        expect(sent[n]?.incarnation ?? b.incarnation).toBe(b.incarnation);
         received.push(n);
       };
       world.onRecord = ({ by, event: { kind } }) => {
@@ -189,7 +189,7 @@ test('under any faults, messages keep their order, are never lost unnoticed, and
         if (health !== 'up') return;
         if (what !== 'send') return world[what](id);
         sendNumbers(world, id, peer, sent.length);
-        if (id === 'a') sent.push({ life: b.health === 'down' ? null : b.incarnation, breaks });
+        if (id === 'a') sent.push({ incarnation: b.health === 'down' ? null : b.incarnation, breaks });
       };
       const mends = (['heal', 'back'] as const).flatMap((what) =>
         [true, false].map((isA) => [what, isA, 200] as const),
@@ -199,7 +199,7 @@ test('under any faults, messages keep their order, are never lost unnoticed, and
         runWorldUntil(world, world.now + ms * MS);
       }
       expect(received).toEqual([...new Set(received)].sort((x, y) => x - y));
-      expect(sent.filter((_, n) => (fates.get(n) ?? 'waits') === 'waits')).toEqual([]);
+      expect(sent.filter((_, n) => (outcomes.get(n) ?? 'waits') === 'waits')).toEqual([]);
       expect(
         sent.filter((each, n) => !received.includes(n) && each.breaks === breaks),
         'lost unnoticed',
@@ -290,7 +290,7 @@ test('flights are listed in sending order, and one whose receiver died is doomed
   sendNumbers(world, 'a', 'c', 3);
   expect(world.flights().map((flight) => (flight.message as { n?: number }).n)).toEqual([1, 2, 3]);
   world.external(() => world.kill('b'));
-  expect(world.flights().map((flight) => world.prospect(flight) === 'arrives')).toEqual([false, false, true]);
+  expect(world.flights().map((flight) => world.forecast(flight) === 'arrives')).toEqual([false, false, true]);
 });
 
 test('traffic is counted by ordered pair of zones and by kind', () => {

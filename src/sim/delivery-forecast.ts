@@ -10,25 +10,25 @@ import type { World } from './world.ts';
 /** A message arrives, waits in its connection's backlog, or is lost for a reason. */
 export type DeliveryForecast = 'arrives' | 'waits' | MessageLossReason;
 
-export const isLossForecast = (prospect: DeliveryForecast): prospect is MessageLossReason =>
-  typeof prospect !== 'string';
+export const isLossForecast = (forecast: DeliveryForecast): forecast is MessageLossReason =>
+  typeof forecast !== 'string';
 
 export function forecastDelivery(
   world: World,
-  { epoch, fate }: Pick<Delivery, 'epoch' | 'fate'>,
+  { epoch, outcome }: Pick<Delivery, 'epoch' | 'outcome'>,
   from: Process,
   to: Process,
   direction: ConnectionDirection,
 ): DeliveryForecast {
   const { state, backlog } = direction;
   if (direction.epoch !== epoch) return ['loss.connection-broken'];
-  if (fate === 'buffered') return 'arrives';
-  if (fate === 'discarded') return ['loss.discarded'];
+  if (outcome === 'buffered') return 'arrives';
+  if (outcome === 'discarded') return ['loss.discarded'];
   if (to.health === 'down') return ['loss.receiver-down'];
   if (state === 'half-open') return ['loss.receiver-restarted'];
   if (state === 'dead') return ['loss.connection-stalled'];
   if (backlog.length === 0 && !isConnectionBlocked(world, from, to, direction))
-    return fate === 'lost' ? ['loss.on-the-way'] : 'arrives';
+    return outcome === 'lost' ? ['loss.on-the-way'] : 'arrives';
   if (from.health === 'down') return ['loss.sender-down'];
   return backlog.length < world.config.net.backlogMessages ? 'waits' : ['loss.backlog-full'];
 }

@@ -25,7 +25,7 @@ export interface Delivery {
   readonly dueAt: SimTime;
   readonly epoch: number;
   /** Whether the message will be lost. Decided at sending, or by a user's action in flight, and applied when the message is due. */
-  readonly fate: MessageOutcome;
+  readonly outcome: MessageOutcome;
   /**
    * True if the message was added to the traffic totals when it was sent, because nothing blocked its path. Any other message is added only
    * if it arrives.

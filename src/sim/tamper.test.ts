@@ -38,7 +38,7 @@ function arrivalOf(world: World, by: string, n: number): number {
 test('a discarded message alone is missing; a lost one takes the rest of its connection with it', () => {
   const discarded = onTheirWay();
   discarded.external(() => dropMessage(discarded, seqOf(discarded, 2), 'discarded'));
-  expect(discarded.flights().map((flight) => discarded.prospect(flight))).toEqual([
+  expect(discarded.flights().map((flight) => discarded.forecast(flight))).toEqual([
     'arrives',
     ['loss.discarded'],
     'arrives',

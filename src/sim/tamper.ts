@@ -8,8 +8,8 @@ import type { World } from './world.ts';
  */
 
 /** Drops a message in flight. `lost` also breaks its connection, as loss on a TCP stream does; `discarded` has no other effect. */
-export function dropMessage(world: World, seq: number, fate: 'lost' | 'discarded'): void {
-  world.changeFlights((flight) => (flight.seq === seq ? { ...flight, fate } : flight));
+export function dropMessage(world: World, seq: number, outcome: 'lost' | 'discarded'): void {
+  world.changeFlights((flight) => (flight.seq === seq ? { ...flight, outcome } : flight));
 }
 
 /** Delays a message in flight by `byUs`. Later messages on its connection wait for it. */

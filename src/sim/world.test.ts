@@ -116,14 +116,14 @@ describe('order', () => {
 
 describe('determinism', () => {
   test('the same seed gives the same trace, another seed another', () => {
-    const prints = [1, 1, 2].map((seed) => {
+    const fingerprints = [1, 1, 2].map((seed) => {
       const world = busyWorld(seed);
       runWorldUntil(world, 60 * MS);
       expect(world.traceLength).toBeGreaterThan(300);
       return world.fingerprint.hex();
     });
-    expect(prints[1]).toBe(prints[0]);
-    expect(prints[2]).not.toBe(prints[0]);
+    expect(fingerprints[1]).toBe(fingerprints[0]);
+    expect(fingerprints[2]).not.toBe(fingerprints[0]);
   });
 
   test('a clone runs on exactly as its original would, also with faults and a paused process', () => {
@@ -158,11 +158,11 @@ describe('determinism', () => {
   test('running a clone does not disturb the original', () => {
     const world = busyWorld(4);
     runWorldUntil(world, 10 * MS);
-    const print = world.fingerprint.hex();
+    const fingerprint = world.fingerprint.hex();
     const copy = world.clone();
     copy.external(() => copy.kill('a'));
     runWorldUntil(copy, 30 * MS);
-    expect(world.fingerprint.hex()).toBe(print);
+    expect(world.fingerprint.hex()).toBe(fingerprint);
     const alone = busyWorld(4);
     runWorldUntil(alone, 30 * MS);
     runWorldUntil(world, 30 * MS);

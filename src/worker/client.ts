@@ -75,13 +75,13 @@ class Client implements EngineClient {
 
   load(
     scenario: ScenarioDoc,
-    print: LinkFingerprint | null = null,
+    fingerprint: LinkFingerprint | null = null,
     keptKinds: readonly TraceKind[] = [],
     wantedAt = 0,
   ): Promise<Result<LoadReply>> {
     return this.asResult(async () => {
       const loaded = await this.call(async (): Promise<Result<LoadReply<FramePacket>>> =>
-        this.remote.load(scenario, print, keptKinds, wantedAt),
+        this.remote.load(scenario, fingerprint, keptKinds, wantedAt),
       );
       if (!loaded.ok) return loaded;
       return ok({ ...loaded.value, frame: this.frames.frame(loaded.value.frame) });
@@ -126,7 +126,7 @@ class Client implements EngineClient {
     this.call(async () => this.remote.frameBeforeCommand(...args));
   flow: Calls['flow'] = (...args) => this.call(async () => this.remote.flow(...args));
   spaceTime: Calls['spaceTime'] = (...args) => this.call(async () => this.remote.spaceTime(...args));
-  prospects: Calls['prospects'] = (...args) => this.call(async () => this.remote.prospects(...args));
+  forecasts: Calls['forecasts'] = (...args) => this.call(async () => this.remote.forecasts(...args));
   rehearse: Calls['rehearse'] = (...args) => this.call(async () => this.remote.rehearse(...args));
   written: Calls['written'] = (...args) => this.call(async () => this.remote.written(...args));
   committed: Calls['committed'] = (...args) => this.call(async () => this.remote.committed(...args));
@@ -137,7 +137,8 @@ class Client implements EngineClient {
     this.call(async (): ReturnType<Calls['layoutJob']> => this.remote.layoutJob(job));
   pointJob: Calls['pointJob'] = (scenario) =>
     this.call(async (): ReturnType<Calls['pointJob']> => this.remote.pointJob(scenario));
-  print: Calls['print'] = (...args) => this.call(async () => this.remote.print(...args));
+  linkFingerprint: Calls['linkFingerprint'] = (...args) =>
+    this.call(async () => this.remote.linkFingerprint(...args));
 
   exportTrace: Calls['exportTrace'] = (...args) =>
     this.asResult(() => this.call(async (): Promise<Result<string>> => this.remote.exportTrace(...args)));

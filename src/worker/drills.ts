@@ -19,7 +19,7 @@ export class DisasterDrillRunner {
     this.drill = built.ok ? built.value : null;
   }
 
-  prospects(): Promise<readonly DisasterForecast[] | null> {
+  forecasts(): Promise<readonly DisasterForecast[] | null> {
     return this.inSlices(this.drill?.survey());
   }
 

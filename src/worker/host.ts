@@ -102,17 +102,17 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
 
   async load(
     scenario: ScenarioDoc,
-    print: LinkFingerprint | null = null,
+    fingerprint: LinkFingerprint | null = null,
     keptKinds: readonly TraceKind[] = [],
     wantedAt = 0,
   ): Promise<Result<LoadReply<F>>> {
-    const known = print === null ? this.former.take(scenario, wantedAt) : null;
+    const known = fingerprint === null ? this.former.take(scenario, wantedAt) : null;
     const built = known === null ? this.build(scenario, keptKinds, wantedAt) : ok(known);
     this.prepared = null;
     if (!built.ok) return built;
     this.former.keep(this.loaded, built.value);
     this.work = noWork();
-    this.compared = print;
+    this.compared = fingerprint;
     this.loaded = built.value;
     const frame = this.carrier.frame(built.value.frame());
     return ok({
@@ -307,9 +307,9 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     const found = this.engine.search(filter, describe);
     return { ...found, records: found.records.map((record) => withoutBytes(record, filter.cells === true)) };
   };
-  private readonly lives = new TxnTimelineReader();
+  private readonly timelines = new TxnTimelineReader();
   transactions: EngineCalls['transactions'] = async (now, followed) =>
-    this.lives.upTo(
+    this.timelines.upTo(
       now,
       this.engine.search({ ...TXN_TIMELINE_FILTER, before: now }, undefined).records,
       followed,
@@ -340,7 +340,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   lagWaterfall: EngineCalls['lagWaterfall'] = async (lag) => this.engine.lagWaterfall(lag);
   raftMessage: EngineCalls['raftMessage'] = async (name) => this.engine.raftMessage(name);
   sorter: EngineCalls['sorter'] = async (...args) => this.engine.sorter(...args);
-  delivered: EngineCalls['delivered'] = async (after, favourite) => this.engine.delivered(after, favourite);
+  delivered: EngineCalls['delivered'] = async (after, preferred) => this.engine.delivered(after, preferred);
   heat: EngineCalls['heat'] = async (from, to, columnsMax, bandsMax) =>
     this.engine.heat(from, to, columnsMax, bandsMax);
   spaceTime: EngineCalls['spaceTime'] = async (from, to, region) => {
@@ -349,7 +349,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   };
   written: EngineCalls['written'] = async () => (await readings()).writtenFilesOf(this.engine);
   committed: EngineCalls['committed'] = async (process, since) => this.engine.committed(process, since);
-  prospects: EngineCalls['prospects'] = async () => (await this.drilling()).prospects();
+  forecasts: EngineCalls['forecasts'] = async () => (await this.drilling()).forecasts();
   rehearse: EngineCalls['rehearse'] = async (at, way) => (await this.drilling()).rehearse(at, way);
   report: EngineCalls['report'] = async () => (await readings()).reportAtCursor(this.engine);
   huntJob: EngineCalls['huntJob'] = async (job) =>
@@ -359,7 +359,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   pointJob: EngineCalls['pointJob'] = async (scenario) =>
     (await import('../engine/figures/trade-off-point.ts')).simulateTradeOffPoint(scenario);
   document: EngineCalls['document'] = async () => this.engine.savedDoc;
-  print: EngineCalls['print'] = async (until) => this.engine.print(until);
+  linkFingerprint: EngineCalls['linkFingerprint'] = async (until) => this.engine.linkFingerprint(until);
 
   private get engine(): EngineCore {
     return must(this.loaded, 'loaded scenario');

@@ -54,12 +54,12 @@ export type { TraceFilter, TraceWindow, WrittenFile };
 export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   /**
    * Builds a scenario's cluster, normally at time 0. If this run was precomputed by `prepare`, or was cached when the last load replaced
-   * it, it may start at any time up to `wantedAt`. `print` holds the fingerprints of the run that a link's sender saw, to compare with. For
+   * it, it may start at any time up to `wantedAt`. `fingerprint` holds the fingerprints of the run that a link's sender saw, to compare with. For
    * `keptKinds`, see `EngineOptions`.
    */
   load(
     scenario: ScenarioDoc,
-    print?: LinkFingerprint | null,
+    fingerprint?: LinkFingerprint | null,
     keptKinds?: readonly TraceKind[],
     wantedAt?: SimTime,
   ): Promise<Result<LoadReply<F>>>;
@@ -129,9 +129,9 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
   journal(from: SimTime, to: SimTime, shownFrom?: SimTime): Promise<WriteAndLagWindow>;
   /**
    * Returns the recent Raft messages whose flight ended after `after`. A large run gives a sample: each Region's share is limited, and the
-   * total is too, except for the Region `favourite`.
+   * total is too, except for the Region `preferred`.
    */
-  delivered(after: SimTime, favourite: RegionId): Promise<readonly RaftMessageRow[]>;
+  delivered(after: SimTime, preferred: RegionId): Promise<readonly RaftMessageRow[]>;
   /**
    * Runs an experiment: the scenario with and without the commands in `spec`, towards `until`, for about `budgetMs`. Returns the metrics at
    * `now`; call again with the same `spec` to continue. Once the comparison has ended, the run is followed for `followsUs` more. Null if
@@ -221,14 +221,14 @@ export interface EngineCalls<F = Frame, M = readonly TimeAxisMark[]> {
    * Returns what a disaster would cost at each of several times in the run, simulated without the scenario's own disaster. Null if that run
    * cannot be built, or was changed meanwhile.
    */
-  prospects(): Promise<readonly DisasterForecast[] | null>;
+  forecasts(): Promise<readonly DisasterForecast[] | null>;
   /** Rehearses one recovery method after a disaster at `at`, on a copy of the run. */
   rehearse(at: SimTime, way: DrillRecoveryMethod): Promise<DrillResult | null>;
   report(): Promise<Report>;
   /** Returns the loaded run's document, with every command that it has. */
   document(): Promise<ScenarioDoc>;
   /** Returns the run's fingerprints up to `until`, as a link carries them. */
-  print(until: SimTime): Promise<LinkFingerprint>;
+  linkFingerprint(until: SimTime): Promise<LinkFingerprint>;
 }
 
 /** Why an action or edit failed: the engine's refusal, or a plain text if the engine could not be asked. */

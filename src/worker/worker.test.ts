@@ -162,13 +162,13 @@ describe('the calls to the engine', () => {
     const engine = client();
     await engine.load({ ...story(), seed: 8 });
     await engine.seek(S, 10_000);
-    const print = await engine.print(S);
-    expect(print.steps).toBe(10);
+    const fingerprint = await engine.linkFingerprint(S);
+    expect(fingerprint.steps).toBe(10);
     for (const [seed, differs] of [
       [8, false],
       [9, true],
     ] as const) {
-      await engine.load({ ...story(), seed }, print);
+      await engine.load({ ...story(), seed }, fingerprint);
       expect((await engine.advance(0, 10_000)).differsFrom).toBeNull();
       const { differsFrom } = await engine.advance(S, 10_000);
       expect(differsFrom !== null).toBe(differs);

@@ -11,7 +11,8 @@ import { sideEffectsOf } from './side-effects.ts';
 
 const after = (start: ScenarioDoc, ...edits: readonly ScenarioEdit[]): ScenarioDoc =>
   edits.reduce((scenario, edit) => valueOf(applyEdit(editableCopy(scenario, 'Mine'), edit)), start);
-const told = (before: ScenarioDoc, edit: ScenarioEdit) => sideEffectsOf(edit, before, after(before, edit));
+const describe = (before: ScenarioDoc, edit: ScenarioEdit) =>
+  sideEffectsOf(edit, before, after(before, edit));
 
 const FEED = { changefeed: 'cf-1' } as const;
 const plain = newScenario('');
@@ -76,7 +77,7 @@ test.each<[string, ScenarioDoc, ScenarioEdit]>([
     must(libraryDoc('first-light'), 'a story'),
     { do: 'addZone' },
   ],
-])('%s', (line, before, edit) => expect(told(before, edit)).toBe(line));
+])('%s', (line, before, edit) => expect(describe(before, edit)).toBe(line));
 
 test('an edit that changes only what its control stands for says nothing', () => {
   const cities = presetScenario('three-cities', '');
@@ -107,7 +108,7 @@ test('an edit that changes only what its control stands for says nothing', () =>
     [cities, { do: 'moveCity', city: 'b', us: 10_000 }],
     [cities, { do: 'addServer', kind: 'store', zone: 'b1' }],
   ];
-  expect(quiet.map(([before, edit]) => [edit.do, told(before, edit)])).toEqual(
+  expect(quiet.map(([before, edit]) => [edit.do, describe(before, edit)])).toEqual(
     quiet.map(([, edit]) => [edit.do, null]),
   );
 });

@@ -146,7 +146,7 @@ export function fault(text: string, id = 'f'): Injection {
   return { action: `fault id=${id} fault=${text}`, repair: `heal id=${id}`, victims };
 }
 
-export function harmsOf(id: SetupId): Injection[] {
+export function injectionsOf(id: SetupId): Injection[] {
   const ofProcesses = Object.entries(SETUPS[id].victims).flatMap(([process, other]) => {
     const [own, link] = [`process=${process}`, `from=${process} to=${other}`];
     const ifAny = (pattern: RegExp, ...faults: string[]) => (pattern.test(process) ? faults : []);

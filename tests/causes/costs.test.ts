@@ -23,7 +23,7 @@ function played(id: string, seconds: number, script?: readonly string[]): Engine
   return built.value;
 }
 
-const told = (core: EngineCore, to = core.at) =>
+const describe = (core: EngineCore, to = core.at) =>
   core
     .journal(0, to)
     .costs.map(({ of, causes }) => [of, ...causes.map(({ says }) => says.join(' '))].join(': '));
@@ -37,13 +37,13 @@ const KILL_THEN_SPLIT = [
 test.each(['a-store-dies', 'async-commit', 'ckpt-global-vs-partial'])(
   '%s has no cost without its script',
   (id) => {
-    expect(told(played(id, 3, []))).toEqual([]);
+    expect(describe(played(id, 3, []))).toEqual([]);
   },
 );
 
 test('a spike begins with its cause, whatever is done after it', () => {
   const core = played('a-store-dies', 8, KILL_THEN_SPLIT);
-  expect(told(core)).toEqual(['changefeed: cause.down capture-b']);
+  expect(describe(core)).toEqual(['changefeed: cause.down capture-b']);
   expect(core.journal(0, core.at).costs[0]?.from).toBe(2.15 * S);
 });
 
@@ -62,10 +62,9 @@ test('each failure is named from its start, also on top of a lag that another ke
 });
 
 test('an outage and a spike have their own causes', () => {
-  expect(told(played('ycsb-a', 6, ['2s kill process=pd-1', '2.7s kill process=capture-a'])).sort()).toEqual([
-    expect.stringMatching(/^changefeed: cause.down capture-a/),
-    'writes: cause.down pd-1',
-  ]);
+  expect(
+    describe(played('ycsb-a', 6, ['2s kill process=pd-1', '2.7s kill process=capture-a'])).sort(),
+  ).toEqual([expect.stringMatching(/^changefeed: cause.down capture-a/), 'writes: cause.down pd-1']);
 });
 
 test('a lost majority names both failures, in the sentence, the bar and the waterfall', () => {
@@ -92,7 +91,7 @@ test('the past shows no later cause, and another future forgets the former one',
   core.seek(2 * S);
   core.act({ do: 'pause', process: 'capture-b' });
   core.advance(8 * S);
-  expect(told(core)).toEqual(['changefeed: cause.paused capture-b']);
+  expect(describe(core)).toEqual(['changefeed: cause.paused capture-b']);
   expect(core.journal(0, 8 * S).costs).toEqual(
     played('a-store-dies', 8, ['2s pause process=capture-b']).journal(0, 8 * S).costs,
   );

@@ -83,17 +83,17 @@ const causesIn = (costs: readonly Disruption[]) =>
   costs.flatMap(({ causes }) => causes.flatMap(rootCausesOf));
 
 /** After several commands, a sentence that tells a lag or a wait names a cause that the chart has too. */
-function expectCauseTold(core: EngineCore, story: ScenarioDoc, costs: readonly Disruption[]): void {
+function expectCauseNamed(core: EngineCore, story: ScenarioDoc, costs: readonly Disruption[]): void {
   const { plain } = narrateRun(core, story);
   const hasSeveral = / and |after other/.test(plain.slice(0, plain.indexOf('. ')));
   if (!hasSeveral || !/ behind|waited,|lag reached/.test(plain)) return;
-  const told = causesIn(costs).flatMap((says) => {
+  const sentences = causesIn(costs).flatMap((says) => {
     const present = describeCause(says, core.frame());
     return [present, say.story.effects.because([present]).slice('The cause: '.length, -1)];
   });
   expect
     .soft(
-      told.filter((words) => plain.includes(words)),
+      sentences.filter((words) => plain.includes(words)),
       plain,
     )
     .not.toEqual([]);
@@ -144,7 +144,7 @@ test.each(CASES)(
           )
           .toContainEqual(expect.stringMatching(culprit));
       }
-      expectCauseTold(core, story, costs);
+      expectCauseNamed(core, story, costs);
     }
     expect(judged).toBeGreaterThanOrEqual(drawsOf(3));
   },

@@ -1,13 +1,15 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import { currentWaitsOf } from '../../src/model/cause.ts';
 import { partOf } from '../matrix.ts';
-import { fault, harmsOf, SETUP_IDS, stop } from './cases.ts';
+import { fault, injectionsOf, SETUP_IDS, stop } from './cases.ts';
 import { wrongIn } from './judge.ts';
 import { framesOf } from './play.ts';
 import type { WaiterWithCause } from '../../src/model/cause.ts';
 import type { Injection, SetupId } from './cases.ts';
 
-const CASES = SETUP_IDS.flatMap((setup) => harmsOf(setup).map((harm) => ({ setup, harm })));
+const CASES = SETUP_IDS.flatMap((setup) =>
+  injectionsOf(setup).map((injection) => ({ setup, harm: injection })),
+);
 
 describe.each([
   ['watchable', 7],
@@ -26,9 +28,9 @@ describe.each([
 
   test.each(partOf(CASES, 2 * nth).map(({ setup, harm }) => [setup, harm.action, harm] as const))(
     'the cause is the harm or its recovery: %s, %s',
-    (setup, _, harm) => {
-      const frames = framesOf(setup, timers, [harm]);
-      expect(wrongIn(frames, timers, [harm])).toEqual([]);
+    (setup, _, injection) => {
+      const frames = framesOf(setup, timers, [injection]);
+      expect(wrongIn(frames, timers, [injection])).toEqual([]);
       for (const { cause } of frames.flatMap(({ outcome }) => currentWaitsOf(outcome)))
         samples[cause.end === 'unknown' ? 'unknown' : 'known']++;
     },
@@ -55,9 +57,9 @@ describe('with two harms', () => {
     ],
     ['views', stop('pause', 'mv-s3'), stop('kill', 'consumer-bank')],
     ['readers', stop('kill', 'store-3'), stop('pause', 'pd-2')],
-  ] as const)('the harmless one is not blamed: %s, case %#', (setup, harm, harmless) => {
-    const frames = framesOf(setup, 'watchable', [harm, harmless]);
-    expect(wrongIn(frames, 'watchable', [harm])).toEqual([]);
+  ] as const)('the harmless one is not blamed: %s, case %#', (setup, injection, harmless) => {
+    const frames = framesOf(setup, 'watchable', [injection, harmless]);
+    expect(wrongIn(frames, 'watchable', [injection])).toEqual([]);
     expect(wrongIn(frames, 'watchable', [harmless]).join()).toContain('names a bystander');
   });
 
@@ -71,15 +73,15 @@ describe('with two harms', () => {
     ['tables', stop('kill', 'capture-a'), fault('target-error process=mysql-1')],
     ['views', stop('kill', 'store-1'), stop('kill', 'kafka-1')],
   ] as const)('one that matters is named: %s, case %#', (setup, first, second) => {
-    const harms = [first, second];
-    expect(wrongIn(framesOf(setup, 'watchable', harms), 'watchable', harms)).toEqual([]);
+    const injections = [first, second];
+    expect(wrongIn(framesOf(setup, 'watchable', injections), 'watchable', injections)).toEqual([]);
   });
 });
 
 describe('with a request during the harm', () => {
   /** The causes of each kind of waiter, some seconds after the request. */
-  function waitsAfter(setup: SetupId, harm: Injection, request: string) {
-    return framesOf(setup, 'watchable', [harm], [request], 8_900)
+  function waitsAfter(setup: SetupId, injection: Injection, request: string) {
+    return framesOf(setup, 'watchable', [injection], [request], 8_900)
       .filter(({ outcome: { atMs } }) => atMs > 8_000)
       .flatMap(({ outcome }) => currentWaitsOf(outcome));
   }
@@ -96,8 +98,10 @@ describe('with a request during the harm', () => {
     ['FLUSH', stop('kill', 'mv-compute-2')],
     ['FLUSH', SLOW],
     ['DROP MATERIALIZED VIEW rich', fault('stall-disk process=mv-meta')],
-  ])('a statement names what holds it: %s, case %#', (text, harm) => {
-    expect(rootsOf(waitsAfter('views', harm, `sql text="${text}"`), 'waiter.command')).toEqual(harm.victims);
+  ])('a statement names what holds it: %s, case %#', (text, injection) => {
+    expect(rootsOf(waitsAfter('views', injection, `sql text="${text}"`), 'waiter.command')).toEqual(
+      injection.victims,
+    );
   });
 
   test('an idle new view names what holds its upstream', () => {

@@ -43,11 +43,11 @@ const LONGEST = {
   real: { step: 22_000, timer: 40_000, lag: 19_000 },
 };
 
-/** What is wrong with the causes in these frames. `harms` are those that may be blamed. */
+/** What is wrong with the causes in these frames. `injections` are those that may be blamed. */
 export function wrongIn(
   frames: readonly Frame[],
   timers: TimerPreset,
-  harms: readonly Injection[],
+  injections: readonly Injection[],
 ): string[] {
   const { repairAt } = SCHEDULES[timers];
   const wrong = new Map<string, number>();
@@ -62,7 +62,7 @@ export function wrongIn(
     note(frame, [
       ...unexplained(frame, timers),
       ...misprinted(frame),
-      ...waits.flatMap(({ cause }) => misnamed(cause, frame, harms, isHarmed)),
+      ...waits.flatMap(({ cause }) => misnamed(cause, frame, injections, isHarmed)),
     ]);
     const claims = waits.flatMap((wait) => (isHarmed ? claimOf(wait, timers) : []));
     lasting = new Map(claims.map(({ text }) => [text, lasting.get(text) ?? atMs]));
@@ -81,20 +81,20 @@ function isBlame(cause: Cause): boolean {
 function misnamed(
   cause: Cause,
   { processes }: Frame,
-  harms: readonly Injection[],
+  injections: readonly Injection[],
   isHarmed: boolean,
 ): string[] {
   const { says, who, end } = cause;
   if (!isBlame(cause)) {
-    const victims = harms.flatMap((harm) => harm.victims).join();
+    const victims = injections.flatMap((injection) => injection.victims).join();
     const isPossible =
-      harms.length > 0 && STEPS.every(([steps, causes]) => !steps.test(says[0]) || causes.test(victims));
+      injections.length > 0 && STEPS.every(([steps, causes]) => !steps.test(says[0]) || causes.test(victims));
     return isPossible ? [] : [`${says.join()} is no step of this recovery`];
   }
   const kinds = new Set<unknown>(rootCausesOf(cause).map(([kind]) => kind));
-  const victims = harms
+  const victims = injections
     .filter(({ action }) => kinds.has(ROOTS[/fault=(\S+)/.exec(action)?.[1] ?? action.replace(/ .*/, '')]))
-    .flatMap((harm) => harm.victims);
+    .flatMap((injection) => injection.victims);
   const isVictim = (id: string) =>
     victims.includes(id) || processes.some((each) => each.id === id && victims.includes(each.az));
   if (who.length === 0 || !who.every(isVictim)) return [`${says.join()} names a bystander`];

@@ -9,28 +9,32 @@ import type { Injection, SetupId } from './cases.ts';
 
 /** In ms. A harm lasts long enough for every timer that gets around it to run out. The steps are no multiples of any tick. */
 export const SCHEDULES = {
-  watchable: { harmAt: 4_030, repairAt: 13_030, step: 130, calm: 1_500, endAt: 90_000 },
-  real: { harmAt: 12_030, repairAt: 57_030, step: 730, calm: 5_000, endAt: 240_000 },
+  watchable: { checkTotalsAt: 4_030, repairAt: 13_030, step: 130, calm: 1_500, endAt: 90_000 },
+  real: { checkTotalsAt: 12_030, repairAt: 57_030, step: 730, calm: 5_000, endAt: 240_000 },
 } as const satisfies Record<TimerPreset, unknown>;
 
 /** The frames of a run in which these harms are done and repaired, until nothing has waited for a while. `asked` comes a second after the harm. */
 export function framesOf(
   setup: SetupId,
   timers: TimerPreset,
-  harms: readonly Injection[],
+  injections: readonly Injection[],
   asked: readonly string[] = [],
   endAt: number = SCHEDULES[timers].endAt,
 ): Frame[] {
-  const { harmAt, repairAt, step, calm } = SCHEDULES[timers];
+  const { checkTotalsAt, repairAt, step, calm } = SCHEDULES[timers];
   const script = [
-    ...harms.map(({ action }) => `${harmAt}ms ${action}`),
-    ...asked.map((action) => `${harmAt + 1_000}ms ${action}`),
-    ...harms.map(({ repair }) => `${repairAt}ms ${repair}`),
+    ...injections.map(({ action }) => `${checkTotalsAt}ms ${action}`),
+    ...asked.map((action) => `${checkTotalsAt + 1_000}ms ${action}`),
+    ...injections.map(({ repair }) => `${repairAt}ms ${repair}`),
   ];
   const engine = engineOf(changedScenario(scenarioOf(setup, timers), script), false);
   const frames: Frame[] = [];
   let waitedAt: number = repairAt;
-  for (let at = step + (harms.length > 0 ? harmAt : 0); at < Math.min(endAt, waitedAt + calm); at += step) {
+  for (
+    let at = step + (injections.length > 0 ? checkTotalsAt : 0);
+    at < Math.min(endAt, waitedAt + calm);
+    at += step
+  ) {
     engine.advance(at * US_PER_MS);
     const frame = engine.frame();
     frames.push(frame);

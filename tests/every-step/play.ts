@@ -25,14 +25,14 @@ export async function play(operation: Operation, cell: Cell, off: readonly strin
   const { step, victim, fault } = cell;
   const end = step.at + (fault === 'bounce' ? BOUNCE.watchedUs : operation.faultUs);
   const engine = engineOf(scenarioOf(operation, off, end + AFTER_US), false);
-  let trouble: string | null;
+  let problem: string | null;
   try {
-    trouble = troubleOf(engine, operation, cell, end);
+    problem = problemOf(engine, operation, cell, end);
   } catch (error) {
-    trouble = String(error);
+    problem = String(error);
   }
   const [violation] = engine.violations;
-  const why = violation?.check ?? trouble;
+  const why = violation?.check ?? problem;
   const played = { events: engine.events, isViolated: violation !== undefined };
   if (why === null) return { ...played, failure: null };
   const link = await encodeLink(engine.doc);
@@ -43,7 +43,7 @@ export async function play(operation: Operation, cell: Cell, off: readonly strin
 }
 
 /** Why the run has no verdict; null if it has one. */
-function troubleOf(engine: Engine, operation: Operation, cell: Cell, end: SimTime): string | null {
+function problemOf(engine: Engine, operation: Operation, cell: Cell, end: SimTime): string | null {
   const { at } = cell.step;
   const act = (text: string) => engine.act(actionOf(text)).ok;
   const tool = { hasGivenUp: false };
@@ -74,8 +74,8 @@ function troubleOf(engine: Engine, operation: Operation, cell: Cell, end: SimTim
     // An operator starts a tool again that the fault has made give up.
     if (tool.hasGivenUp && operation.action !== null) tool.hasGivenUp = !act(operation.action);
     if (!act('expectRecovery')) return 'the recovery could not be judged';
-    while (engine.owesRecovery && !engine.ended) engine.advance(engine.at + 100 * MS);
-    if (!tool.hasGivenUp) return engine.owesRecovery ? 'no verdict' : null;
+    while (engine.isCheckingRecovery && !engine.ended) engine.advance(engine.at + 100 * MS);
+    if (!tool.hasGivenUp) return engine.isCheckingRecovery ? 'no verdict' : null;
   }
   return 'the tool gave up';
 }

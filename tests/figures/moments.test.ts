@@ -32,9 +32,14 @@ const SEEDS = [...new Set([...DRAWN, ...ONCE_FAILED.keys()])];
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven'];
 
 type Moment = ReturnType<typeof drawMoment>;
-type Told = ReturnType<typeof narrateRun>;
+type Narration = ReturnType<typeof narrateRun>;
 
-function wrongTables(moment: Moment, told: Told, frame: Frame, records: readonly TraceRecord[]): string[] {
+function wrongTables(
+  moment: Moment,
+  description: Narration,
+  frame: Frame,
+  records: readonly TraceRecord[],
+): string[] {
   const { engine, story } = moment;
   const { doc, at } = engine;
   const wrong: string[] = [];
@@ -42,15 +47,15 @@ function wrongTables(moment: Moment, told: Told, frame: Frame, records: readonly
   const from = episode?.from ?? 0;
   const summary = engine.summary(from, at);
   const own = { doc, records, from, to: at, waitsUs: engine.journal(at, at).waitsUs };
-  if (episode !== null && told.experiment !== null && told.compares) {
-    const rows = withAndWithoutActionRows(told.experiment, doc.cluster.changefeeds[0]?.id ?? null);
+  if (episode !== null && description.experiment !== null && description.compares) {
+    const rows = withAndWithoutActionRows(description.experiment, doc.cluster.changefeeds[0]?.id ?? null);
     const column = (i: number) => rows.map(({ name, cells }): Cell => [name, cells[i]]);
     const commands = doc.commands.filter((_, i) => !episode.spec.commands.includes(i));
     wrong.push(
       ...wrongCells(column(0), own),
       ...wrongCells(column(1), { ...own, records: recordsOf({ ...doc, commands }, at) }),
     );
-    const { pair, latest } = told.experiment;
+    const { pair, latest } = description.experiment;
     for (const id of [
       'waitedWrites',
       'failedWrites',
@@ -91,7 +96,7 @@ function wrongTables(moment: Moment, told: Told, frame: Frame, records: readonly
 
 function wrongWords(
   { engine }: Moment,
-  { plain, stepsFrom }: Told,
+  { plain, stepsFrom }: Narration,
   frame: Frame,
   records: readonly TraceRecord[],
 ) {
@@ -123,7 +128,11 @@ function wrongWords(
 }
 
 /** The steps of the visitor's write that the trace can tell by its key alone. */
-function wrongWay({ engine }: Moment, { steps, followed }: Told, records: readonly TraceRecord[]): string[] {
+function wrongWay(
+  { engine }: Moment,
+  { steps, followed }: Narration,
+  records: readonly TraceRecord[],
+): string[] {
   if (followed === null) return [];
   const own = records.filter(({ event }) => 'key' in event && event.key === followed.write.key);
   const answer = own.find(({ event }) => event.kind === 'client.acked');
@@ -149,8 +158,8 @@ test.each([
   // A later fault of the script would take over the sentence, so it is left out.
   const alone = extraAt < 1 ? engine : engineOf(changedScenario(story, [click]));
   alone.advance(engine.at);
-  const told = [narrateRun(alone, slowed, 0), narrateRun(engine, story, 0)];
-  const [plain = [], clicked = []] = told.map(({ steps, stepsFrom }) => {
+  const description = [narrateRun(alone, slowed, 0), narrateRun(engine, story, 0)];
+  const [plain = [], clicked = []] = description.map(({ steps, stepsFrom }) => {
     return steps.flatMap(({ words, at }) =>
       at === null || at > engine.at ? [] : `${words} +${at - stepsFrom}`,
     );
@@ -171,18 +180,18 @@ test('a row or a promised step that the judge does not know is wrong', () => {
 test.each(SEEDS)('what the page prints at random moment %i agrees with the trace', async (seed) => {
   const moment = drawMoment(seed, !ONCE_FAILED.has(seed), ONCE_FAILED.get(seed));
   const { engine, story, refused } = moment;
-  const [told, frame] = [narrateRun(engine, story, 0, Infinity), engine.frame()];
+  const [description, frame] = [narrateRun(engine, story, 0, Infinity), engine.frame()];
   const records = recordsOf(engine.doc, engine.at);
-  const where = `${story.id} at ${engine.at} µs: ${told.plain}`;
+  const where = `${story.id} at ${engine.at} µs: ${description.plain}`;
   expect(
     [
       ...refused.map((action) => `offered, but refused: ${JSON.stringify(action)}`),
-      ...wrongTables(moment, told, frame, records),
-      ...wrongWords(moment, told, frame, records),
-      ...wrongWay(moment, told, records),
+      ...wrongTables(moment, description, frame, records),
+      ...wrongWords(moment, description, frame, records),
+      ...wrongWay(moment, description, records),
       ...(await wrongPictures(engine, records)),
-      ...wrongSteps(told.steps, records, engine.at),
-      ...brokenPromises(engine, told.steps),
+      ...wrongSteps(description.steps, records, engine.at),
+      ...brokenPromises(engine, description.steps),
     ],
     where,
   ).toEqual([]);

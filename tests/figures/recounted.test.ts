@@ -191,8 +191,8 @@ function expectTrueSentence(run: RecordedRun, story: ScenarioDoc, laterUs: numbe
   // The measurement must not end before the cost does: no write is answered later after a far longer wait.
   const [all, allOthers] = count(end);
   const isOver = all.waiting + all.failed === 0;
-  const toldUs = Math.max(own.slowestUs ?? 0, allOthers.slowestUs ?? 0);
-  if (isOver) expect(all.slowestUs ?? 0, plain).toBeLessThan(toldUs + electionUs(doc) / 4);
+  const reportedUs = Math.max(own.slowestUs ?? 0, allOthers.slowestUs ?? 0);
+  if (isOver) expect(all.slowestUs ?? 0, plain).toBeLessThan(reportedUs + electionUs(doc) / 4);
   if (isOver) expect(plain).not.toMatch(/no answer yet/);
   if ((own.slowestUs ?? 0) > (other.slowestUs ?? 0) + electionUs(doc) / 2)
     expect(plain).not.toMatch(/no write noticed|no difference/i);
@@ -232,8 +232,10 @@ async function expectTrueComparison({ scenario, busy }: RunKind, set: string) {
       recountedFigures(doc, records, { from: 0, to }, waitsUs),
     );
     const right = counted(doc, records, { from: 0, to }, waitsUs);
-    const told = describeWriteService(report.outcome).find(([id]) => /all-answered|in-the-end/.test(id));
-    if (told !== undefined) expect(told[1]).toBe(right.answered);
+    const statements = describeWriteService(report.outcome).find(([id]) =>
+      /all-answered|in-the-end/.test(id),
+    );
+    if (statements !== undefined) expect(statements[1]).toBe(right.answered);
     const afterStartUs = counted(doc, records, { from: 2.5 * S, to }, waitsUs).lagUs;
     sides.push({
       ...right,

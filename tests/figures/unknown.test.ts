@@ -18,7 +18,7 @@ import { measured } from './moment.ts';
 
 /** What the page does not know stays blank. */
 
-const sheet = drawingAreaOf({ w: 900, h: 400 }, true);
+const area = drawingAreaOf({ w: 900, h: 400 }, true);
 const scripted = (story: string, ...lines: string[]) =>
   changedScenario({ ...storyOf(story), commands: [] }, lines);
 
@@ -26,7 +26,7 @@ test('keys that were not compared are not counted', async () => {
   const run = measured(storyOf('rawkv-case-1'), 0, 2e6);
   const picture = { is: 'copies', keys: run.frame.downstream } as const;
   expect(picture.keys).toBeNull();
-  expect(renderToStaticMarkup(createElement(ReplicatedKeysPicture, { picture, sheet }))).not.toMatch(
+  expect(renderToStaticMarkup(createElement(ReplicatedKeysPicture, { picture, area }))).not.toMatch(
     /\d keys/,
   );
   const engine = engineOf(run.scenario, true);
@@ -40,7 +40,7 @@ test('traffic that was not measured has no bill', () => {
   const { frame } = measured(storyOf('fr-vs-leader'), 0, 1e6);
   const [known, unknown] = [frame, { ...frame, replication: null }].map((each) =>
     renderToStaticMarkup(
-      createElement(ReplicationRouteDiagram, { picture: replicationRoutePictureAt(each), sheet }),
+      createElement(ReplicationRouteDiagram, { picture: replicationRoutePictureAt(each), area }),
     ),
   );
   expect(known).toMatch(/paid copies, \$\d/);

@@ -128,16 +128,23 @@ function storyFor(seed: number, id = 'a-store-dies') {
 
 /** The space-time diagram lists what a replay delivers, and knows nothing of the rule. */
 function expectInTrace(engine: EngineCore, { arrows }: MessageFlow): void {
-  const sent = arrows.map(({ seq, dueAt, fate }) => {
+  const sent = arrows.map(({ seq, dueAt, outcome }) => {
     const { items, pending } = engine.spaceTime(dueAt, dueAt);
     const found = [...items.flatMap(({ message }) => message ?? []), ...pending].find(
       (each) => each.seq === seq,
     );
     return (
-      found && { from: found.from, to: found.to, at: found.sentAt, isLost: fate !== 'waits' && found.dropped }
+      found && {
+        from: found.from,
+        to: found.to,
+        at: found.sentAt,
+        isLost: outcome !== 'waits' && found.dropped,
+      }
     );
   });
-  expect(sent).toEqual(arrows.map(({ from, to, at, fate }) => ({ from, to, at, isLost: fate === 'lost' })));
+  expect(sent).toEqual(
+    arrows.map(({ from, to, at, outcome }) => ({ from, to, at, isLost: outcome === 'lost' })),
+  );
 }
 
 /** No arrow stands left of a step before it, or of a message that its sender had received. */
@@ -164,9 +171,9 @@ function expectVotes({ arrows }: MessageFlow): void {
   }
 }
 
-function expectLegible(told: FlowDiagram): void {
+function expectLegible(diagram: FlowDiagram): void {
   for (const w of [390, 1440]) {
-    const layout = layoutFlow(told, { w, h: 185 }, () => '');
+    const layout = layoutFlow(diagram, { w, h: 185 }, () => '');
     const { arrows, bars, marks, shades } = layout.drawing;
     const labels = [...arrows, ...bars, ...marks]
       .flatMap(({ text }) => text ?? [])

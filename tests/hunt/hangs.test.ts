@@ -84,7 +84,7 @@ describe('expectRecovery', () => {
     engine.advance(scenario.untilUs);
     expect(destroyed.sort()).toEqual(['1 gone.merged', '2 gone.removed-meanwhile', '3 gone.merged']);
     expect(engine.frame().regions).toHaveLength(1);
-    expect([engine.owesRecovery, engine.violations]).toEqual([false, []]);
+    expect([engine.isCheckingRecovery, engine.violations]).toEqual([false, []]);
   });
 
   test('finds a Region that does not serve although nobody waits for it, also after a seek', () => {
@@ -104,7 +104,7 @@ describe('expectRecovery', () => {
       'stopWhenDrained=false',
     ]);
     const engine = engineAt(scenario, scenario.untilUs);
-    expect([engine.violations, engine.owesRecovery]).toEqual([[], false]);
+    expect([engine.violations, engine.isCheckingRecovery]).toEqual([[], false]);
   });
 
   test('waits for a replica that is still catching up', () => {
@@ -185,10 +185,14 @@ describe('a trial', () => {
 
   test('leaves the steps that were impossible out of its document', () => {
     const impossible = { at: S, do: 'restart', process: 'store-1' } as const;
-    const { scenario, print, refused } = trialOf(small([...LOST_MAJORITY, impossible]), true);
+    const { scenario, linkFingerprint, refused } = trialOf(small([...LOST_MAJORITY, impossible]), true);
     expect(refused).toHaveLength(1);
     const replay = engineAt(must(scenario, 'a document'), Infinity);
-    expect([replay.refusals, replay.differsFrom(print), replay.violations.length]).toEqual([[], null, 1]);
+    expect([replay.refusals, replay.differsFrom(linkFingerprint), replay.violations.length]).toEqual([
+      [],
+      null,
+      1,
+    ]);
   });
 });
 
@@ -219,12 +223,12 @@ describe('the futures of a hang', () => {
   ])('from $at s keep $later, and are judged', ({ at, later, fails }) => {
     const future = scenarioReseededAt(scenario, at * S, 'dropped', 0);
     expect(future.commands.filter((each) => each.at > at * S).map((each) => each.do)).toEqual(later);
-    const { violations, owesRecovery, refusals } = engineAt(future, future.untilUs);
-    expect([violations.length > 0, owesRecovery, refusals]).toEqual([fails, false, []]);
+    const { violations, isCheckingRecovery, refusals } = engineAt(future, future.untilUs);
+    expect([violations.length > 0, isCheckingRecovery, refusals]).toEqual([fails, false, []]);
   });
 
   test('give up a store whose disk is lost, and let an evicted store lead again', () => {
-    const trouble = [
+    const problem = [
       { at: S, do: 'loseDisk', store: 1 },
       { at: S, do: 'evictLeader', store: 2, state: 'on' },
     ] as const;
@@ -233,7 +237,7 @@ describe('the futures of a hang', () => {
       { at: 2 * S, do: 'evictLeader', store: 2, state: 'off' },
     ] as const;
     const from = (at: number) =>
-      scenarioReseededAt(small([...trouble, ...repairs, DEMAND]), at, 'dropped', 0).commands.filter(
+      scenarioReseededAt(small([...problem, ...repairs, DEMAND]), at, 'dropped', 0).commands.filter(
         (each) => each.at > at,
       );
     expect(from(S)).toEqual([...repairs, DEMAND]);

@@ -53,21 +53,21 @@ describe('a hunt for a rule', () => {
   test('shrinks its find, and the link fails without the rule and is clean with it', async () => {
     const { last } = await statesOf({ off: [RULE] });
     const find = must(last.find, 'a find');
-    const { scenario, finding, kept, print } = must(last.shrunk, 'a shrunk run');
+    const { scenario, finding, kept, linkFingerprint } = must(last.shrunk, 'a shrunk run');
     expect(find.control).toBe('clean');
     expect(scenario.commands.length).toBeLessThan(find.scenario.commands.length);
     expect(kept.map((i) => find.scenario.commands[i]?.do)).toEqual(
       scenario.commands.map((command) => command.do),
     );
 
-    const link = await encodeLink(scenario, { at: finding.at, selection: null }, print);
+    const link = await encodeLink(scenario, { at: finding.at, selection: null }, linkFingerprint);
     const opened = link.ok ? await decodeLink(link.value) : link;
     if (!opened.ok) throw new Error(opened.error);
     const linked = opened.value.doc;
     const replay = engineAt(linked, linked.untilUs);
     expect(replay.violations[0]).toMatchObject({ check: finding.check, at: finding.at, says: finding.says });
     expect(formatStatement(must(finding.says, 'a statement'), english)).toBe(finding.words);
-    expect(replay.differsFrom(print)).toBeNull();
+    expect(replay.differsFrom(linkFingerprint)).toBeNull();
     const control = { ...linked, rules: withRuleSwitched(linked.rules, RULE, true) };
     expect(engineAt(control, control.untilUs).violations).toEqual([]);
   });

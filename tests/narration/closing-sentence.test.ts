@@ -147,11 +147,11 @@ function recount(
       'A merge waits until every replica has caught up, and store (\\d) is down\\.',
       ([, store]) => {
         expect(runs.a.filter(({ event }) => event.kind === 'region.merge-committed')).toEqual([]);
-        const fates = runs.a.filter(
+        const outcomes = runs.a.filter(
           ({ event }) =>
             event.kind.startsWith('process.') && 'process' in event && event.process === `store-${store}`,
         );
-        expect(fates.at(-1)?.event.kind).toBe('process.crashed');
+        expect(outcomes.at(-1)?.event.kind).toBe('process.crashed');
       },
     ],
     ['No write was lost\\.', () => expect(waited(a).filter(({ acked }) => !acked)).toEqual([])],

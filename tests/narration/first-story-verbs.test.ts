@@ -75,12 +75,12 @@ test.each([
           'a test write',
         );
         const { plain, experiment } = narrateRun(engine, story, 0);
-        const told = /A test write.* ([\d.]+) ms, not the usual ([\d.]+)\.$/.exec(plain);
-        if (told === null) continue;
+        const reported = /A test write.* ([\d.]+) ms, not the usual ([\d.]+)\.$/.exec(plain);
+        if (reported === null) continue;
         spikes[verb]++;
         expect(latencyUs).toBeGreaterThan(1.5 * medianUs);
-        expect(Math.abs(Number(told[1]) * MS - latencyUs)).toBeLessThanOrEqual(500);
-        expect(Math.abs(Number(told[2]) * MS - medianUs)).toBeLessThanOrEqual(200);
+        expect(Math.abs(Number(reported[1]) * MS - latencyUs)).toBeLessThanOrEqual(500);
+        expect(Math.abs(Number(reported[2]) * MS - medianUs)).toBeLessThanOrEqual(200);
         // The chart's label.
         expect(experiment?.pair.testWrites).toMatchObject([{ withUs: latencyUs }]);
       }

@@ -89,14 +89,14 @@ test.each(partOf(STORIES, 5))(
       engine.seek(at);
       expect(engine.act(action), words).toEqual({ ok: true, value: null });
       engine.advance(at + 10_000);
-      const told = [narrateRun(engine, story, 0).plain];
+      const sentences = [narrateRun(engine, story, 0).plain];
       taken.push(kindOf(action));
       if (!followed.has(kindOf(action))) {
         followed.add(kindOf(action));
         engine.advance(at + 2_000_000);
-        told.push(narrateRun(engine, story, 0).plain);
+        sentences.push(narrateRun(engine, story, 0).plain);
       }
-      for (const sentence of told) {
+      for (const sentence of sentences) {
         expect(sentence, words).not.toBe(before);
         expect(sentence, words).not.toMatch(
           /undefined|NaN|null|\[\[|\b(do|fault|no|cancel)\.[a-z]|\s\s|\.\./,

@@ -19,19 +19,19 @@ async function sentencesAfter(story: string, seconds: number, place: number) {
   await runActionButtonVerb(controller, verb.id);
   await controller.idle();
   expect(store.getState().episode?.isMine, `${verb.id} is possible`).toBe(true);
-  const told: { words: string; ms: number }[] = [];
+  const reported: { words: string; ms: number }[] = [];
   let endMs = WATCHED_MS;
   for (let ms = 0; ms < endMs && store.getState().playing; ms += FRAME_MS) {
     const state = store.getState();
     const words = stripMarkup(narrate(state, state.frame, state.cursor).words);
-    const last = told.at(-1);
+    const last = reported.at(-1);
     if (last !== undefined && withoutFigures(words) === withoutFigures(last.words))
       Object.assign(last, { words, ms: last.ms + FRAME_MS });
-    else told.push({ words, ms: FRAME_MS });
+    else reported.push({ words, ms: FRAME_MS });
     if (state.cursor >= (state.experiment?.closedAt ?? Infinity)) endMs = Math.min(endMs, ms + 2 * LEAST_MS);
     await frame();
   }
-  return told;
+  return reported;
 }
 
 // Each verb is pressed at this second of the story; null where the story does not allow it.
@@ -47,13 +47,13 @@ describe.each([
   test.each(moments.flatMap((seconds, place) => (seconds === null ? [] : [[place, seconds] as const])))(
     'no sentence after verb %i is replaced within 2 s',
     async (place, seconds) => {
-      const told = await sentencesAfter(story, seconds, place);
+      const reported = await sentencesAfter(story, seconds, place);
       // A sentence that grows still stands, but the words that it gains need their own time.
-      const replaced = told.filter(
-        ({ words }, i) => !withoutFigures(told[i + 1]?.words ?? words).startsWith(withoutFigures(words)),
+      const replaced = reported.filter(
+        ({ words }, i) => !withoutFigures(reported[i + 1]?.words ?? words).startsWith(withoutFigures(words)),
       );
       expect(replaced.filter(({ ms, words }) => ms < LEAST_MS && !ACKNOWLEDGEMENT.test(words))).toEqual([]);
-      expect(told.at(-1)?.words).not.toMatch(/\b([\d.]+\s\w+), not \1/);
+      expect(reported.at(-1)?.words).not.toMatch(/\b([\d.]+\s\w+), not \1/);
     },
     180_000,
   );

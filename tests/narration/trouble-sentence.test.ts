@@ -8,7 +8,7 @@ import { smallOf } from '../light.ts';
 const FIRST_LIGHT = storyOf('first-light');
 const STORY = smallOf(FIRST_LIGHT);
 
-function toldAt(seconds: number, script: readonly string[], story = STORY) {
+function sentenceAt(seconds: number, script: readonly string[], story = STORY) {
   const engine = engineOf(changedScenario(story, script));
   engine.advance(seconds * US_PER_S);
   return [engine.frame().outcome.result, narrateRun(engine, story).plain];
@@ -26,21 +26,21 @@ test.each([
     'the downstream store. Changefeed cf-1 waits for a repair.',
   ],
 ])('the script’s next step does not hide trouble: %j', (script, words) => {
-  expect(toldAt(12, script)).toEqual(['degraded', expect.stringContaining(words)]);
+  expect(sentenceAt(12, script)).toEqual(['degraded', expect.stringContaining(words)]);
 });
 
 test('a harmless click gets its answer, and the trouble follows it', () => {
-  const [, sentence] = toldAt(7.5, ['1s pauseChangefeed changefeed=cf-1', '5s get key=a']);
+  const [, sentence] = sentenceAt(7.5, ['1s pauseChangefeed changefeed=cf-1', '5s get key=a']);
   expect(sentence).toMatch(/^You .*\. While cf-1 is paused, its checkpoint stands still\.$/);
 });
 
 test('trouble that the answer to a click has told is not told twice', () => {
-  const [, sentence] = toldAt(8, ['1s kill process=client-1']);
+  const [, sentence] = sentenceAt(8, ['1s kill process=client-1']);
   expect(sentence?.match(/A client/g)).toHaveLength(1);
 });
 
 test('no write is said to wait while the client is dead', () => {
-  const [, sentence] = toldAt(13.5, ['1s kill process=client-1', '5s reroll salt=1'], {
+  const [, sentence] = sentenceAt(13.5, ['1s kill process=client-1', '5s reroll salt=1'], {
     ...STORY,
     commands: [],
   });
@@ -49,7 +49,7 @@ test('no write is said to wait while the client is dead', () => {
 
 test('views that were behind already are not said to have kept up', () => {
   const story = { ...storyOf('ckpt-whole-way'), commands: [], untilUs: 20 * US_PER_S };
-  const [, sentence] = toldAt(18, ['1s pause process=mv-compute-1', '9s reroll salt=1'], story);
+  const [, sentence] = sentenceAt(18, ['1s pause process=mv-compute-1', '9s reroll salt=1'], story);
   expect(sentence).toMatch(/waits for a timeout: node 1 of “mv” is paused\.$/);
   expect(sentence).not.toContain('no view');
 });
@@ -74,12 +74,12 @@ test.each([
     /Reads of “stale” take \d\d ms on average, not 0\.\d ms; a read/,
   ],
 ])('at %i s after %j the sentence speaks of readers', (seconds, script, result, words) => {
-  expect(toldAt(seconds, script, READERS)).toEqual([result, expect.stringMatching(words)]);
+  expect(sentenceAt(seconds, script, READERS)).toEqual([result, expect.stringMatching(words)]);
 });
 
 test('no votes are counted for a Region that has been merged away since', () => {
   const script = ['3s mergeRegion region=1', '3s kill process=store-1', '3.1s restart process=store-1'];
-  const [, sentence] = toldAt(4.4, script, { ...FIRST_LIGHT, commands: [] });
+  const [, sentence] = sentenceAt(4.4, script, { ...FIRST_LIGHT, commands: [] });
   expect(sentence).toMatch(/^You merged Region 1 into 2/);
   expect(sentence).not.toContain('to lead Region 1');
 });
@@ -87,7 +87,7 @@ test('no votes are counted for a Region that has been merged away since', () => 
 test.each([4.7, 5, 5.2])(
   'at %d s, a dead store’s election is not told as the result of killing a capture',
   (seconds) => {
-    const [, sentence] = toldAt(seconds, ['4.5s kill process=capture-b'], storyOf('a-store-dies'));
+    const [, sentence] = sentenceAt(seconds, ['4.5s kill process=capture-b'], storyOf('a-store-dies'));
     expect(sentence).toMatch(/^You killed capture B\./);
     expect(sentence).not.toContain('votes');
   },

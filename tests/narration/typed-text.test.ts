@@ -61,7 +61,7 @@ function explained(key: string, old: string, newer: string) {
     (_, each: unknown) => typed.get(each) ?? each,
   ) as ForkExplanation;
   const own = { ...retyped, origin: { ...fork.origin, says } };
-  const run = { ...both, scenario, damage: own.origin };
+  const run = { ...both, scenario, violation: own.origin };
   const { cards, origin, keys, needs, names } = describeFailureFork(own, run);
   const { marks } = labelRaceHistory(own, must(own.history, 'a history'), names);
   return {
@@ -89,17 +89,19 @@ test('a key or a value that looks like a server or a workload’s key is not ren
 });
 
 test('a long key gets a letter, and only a note has its beginning', () => {
-  const told = explained('x'.repeat(5_000), 'old', 'new');
-  expect(told.cards).toContain('reads key k and');
-  expect(told.notes).toContain(`Key k is ${'x'.repeat(32)}…`);
-  expect(Object.values(told).join().match(/x{3,}/g)).toHaveLength(1);
+  const description = explained('x'.repeat(5_000), 'old', 'new');
+  expect(description.cards).toContain('reads key k and');
+  expect(description.notes).toContain(`Key k is ${'x'.repeat(32)}…`);
+  expect(Object.values(description).join().match(/x{3,}/g)).toHaveLength(1);
 });
 
 test('a command on a span is named, and not folded like a request', () => {
   const commands = [{ at: 0, do: 'moveSpan', changefeed: 'cf-1', key: 'store-2', to: 'capture-b' } as const];
   const needs = { all: [0], commands: [0], isProved: true };
-  const told = describeFailureFork({ ...fork, needs }, { ...both, scenario: { ...STALE, commands } });
-  expect(told.needs.named).toEqual(['move the span of cf-1 that holds "store-2" to capture B (0.000 s)']);
+  const description = describeFailureFork({ ...fork, needs }, { ...both, scenario: { ...STALE, commands } });
+  expect(description.needs.named).toEqual([
+    'move the span of cf-1 that holds "store-2" to capture B (0.000 s)',
+  ]);
 });
 
 test.each(['**a**', '[[store:1|a]]', ']]', 'a]', '[', '|', '*', '$&', 'a\u2060b', '\ufdd0]'])(
@@ -130,7 +132,7 @@ describe.each(['en', 'zh'] as const)('in %s, a key, value or name is quoted as i
 
   test('by a broken rule’s headline', () => {
     for (const [text, headline] of [
-      [VALUE, say.damage(both.damage.says, '', String)],
+      [VALUE, say.damage(both.violation.says, '', String)],
       [KEY, say.damage(['causality.earlier', KEY, TS_ZERO, 1, TS_ZERO], '', String)],
     ] as const) {
       expect(stripMarkup(headline)).toContain(text);

@@ -52,7 +52,7 @@ test('the headline and the bar count every Region that waits', () => {
     [10, 'restart process=store-1'],
     [10, 'restart process=store-2'],
   );
-  const [told, bars] = [new Set<string>(), new Set<string>()];
+  const [reported, bars] = [new Set<string>(), new Set<string>()];
   for (let at = 10 * US_PER_S; at < 13 * US_PER_S; at += 50_000) {
     engine.advance(at);
     const frame = engine.frame();
@@ -62,7 +62,7 @@ test('the headline and the bar count every Region that waits', () => {
         .flatMap(({ regions }) => regions),
     );
     const words = stripMarkup(describeCurrentWait(frame) ?? '');
-    told.add(words);
+    reported.add(words);
     bars.add(targetBarWords({ frame, scenario: engine.doc, changefeed: 'cf-1' }, undefined)[1]);
     const named = [...words.matchAll(/(\d+) Regions|Regions? ((?:\d+(?:, | and )?)+)/g)].flatMap(
       ([, count, ids = '']) =>
@@ -72,7 +72,7 @@ test('the headline and the bar count every Region that waits', () => {
     );
     expect(new Set(named).size, words).toBeGreaterThanOrEqual(waiting.size);
   }
-  expect([...told]).toContain('Writes to 6 Regions wait for an election.');
+  expect([...reported]).toContain('Writes to 6 Regions wait for an election.');
   expect([...bars]).toContain('; 6 Regions have no leader');
 });
 

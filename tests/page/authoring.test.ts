@@ -16,8 +16,8 @@ const KILL = { do: 'kill', process: 'store-3' } as const;
 const PUT = { do: 'put', key: 'z', value: '1' } as const;
 
 const addCaption = (tab: TestTab, caption: string, on: CaptionSpec['on'] = { at: tab.state.cursor }) =>
-  editStoryText(tab, (telling) =>
-    ok({ ...telling, beats: insertCaption(telling.beats, { caption, on }, Infinity, []) }),
+  editStoryText(tab, (texts) =>
+    ok({ ...texts, beats: insertCaption(texts.beats, { caption, on }, Infinity, []) }),
   );
 
 const captionsIn = ({ state }: TestTab) => state.scenario?.beats.map(({ caption }) => caption);
@@ -89,7 +89,7 @@ test('a removal can be undone after other edits and a reload', async () => {
   const tab = await openTab('#/hlc-split?t=0.2s');
   const written = captionsIn(tab);
   await removeCaptions(tab, () => true);
-  await editStoryText(tab, (telling) => ok({ ...telling, title: 'Emptied' }));
+  await editStoryText(tab, (texts) => ok({ ...texts, title: 'Emptied' }));
   tab.unload();
   const reloaded = await openTab(tab.browser);
   await reloaded.controller.undo();

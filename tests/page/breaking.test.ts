@@ -35,10 +35,13 @@ describe('both runs of a story with three requests', () => {
     const both = must(await run(RULE), 'a violation');
     const { safe, broken, played, alsoBroken } = must(both.halves, 'both halves');
     expect([safe.receipt?.holds, broken.receipt?.holds, alsoBroken]).toEqual([true, false, null]);
-    expect(both).toMatchObject({ rule: RULE, receiptAt: both.damage.at, crashes: [], lostWrites: 0 });
-    expect(both.violations).toContainEqual(both.damage);
-    expect(both.guarantee).toBe(broken.judged.checks.find(({ id }) => id === both.damage.check)?.title);
-    expect(played).toEqual({ from: must(STORY.commands[0], 'a command').at - ms(150), to: both.damage.at });
+    expect(both).toMatchObject({ rule: RULE, receiptAt: both.violation.at, crashes: [], lostWrites: 0 });
+    expect(both.violations).toContainEqual(both.violation);
+    expect(both.guarantee).toBe(broken.judged.checks.find(({ id }) => id === both.violation.check)?.title);
+    expect(played).toEqual({
+      from: must(STORY.commands[0], 'a command').at - ms(150),
+      to: both.violation.at,
+    });
     expect([safe.cause, broken.cause]).toMatchObject([
       { pictures: { length: 17 } },
       { pictures: { length: 17 } },

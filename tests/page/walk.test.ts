@@ -53,7 +53,7 @@ async function leftIn(tab: TestTab) {
 }
 
 /** Checks that the page says so if a command or caption has gone that the act was not asked to take. */
-function expectLossesTold(
+function expectLossesReported(
   { state }: TestTab,
   before: ScenarioDoc,
   after: ScenarioDoc,
@@ -126,7 +126,7 @@ class Walk {
     const after = await tab.engine.document();
     if (intent === undefined || isDeepEqual(before, after)) return;
     this.model = { documents: [...model.documents.slice(0, model.index + 1), after], index: model.index + 1 };
-    expectLossesTold(tab, before, after, intent, this.why);
+    expectLossesReported(tab, before, after, intent, this.why);
   }
 
   private async moveInHistory(move: 'undo' | 'redo'): Promise<void> {

@@ -19,7 +19,7 @@ import { expectNamedToFail, expectStepToDecide, expectTrueCards } from './fork-j
 import { falseDifferencesIn, falsehoodsIn } from './history-judge.ts';
 import { badLabelsIn } from './history-labels.ts';
 import { RACES } from './races.ts';
-import { expectHarmTold } from './receipt-judge.ts';
+import { expectViolationDescribed } from './receipt-judge.ts';
 
 /** Each rule is broken once, in its own story, and every test of that run reads the one result. */
 
@@ -78,7 +78,7 @@ describe.each(
   ),
 )('without %s', { timeout: 120_000 }, (id, rule) => {
   test('the receipt and the headline tell the harm', async () => {
-    expectHarmTold(rule, (await explained(id)).both);
+    expectViolationDescribed(rule, (await explained(id)).both);
   });
 
   test('each card is in its run, in the order shown, and in plain words', async () => {
@@ -136,7 +136,7 @@ test('a receipt to which nothing has answered is neither right nor wrong', async
     { is: 'copied-sum' },
     { is: 'rows', claim: { is: 'at-rest' }, keys: [] },
     { is: 'view', stream: 'orders', view: 'totals', epoch: 1 },
-    { is: 'promise', says: (await explained('R-TSO-CLEAR')).both.damage.says, at: 0 },
+    { is: 'promise', says: (await explained('R-TSO-CLEAR')).both.violation.says, at: 0 },
   ];
   expect(questions.map((each) => evaluateEvidenceQuery(each, frame, [])?.holds)).toEqual(
     questions.map(() => null),

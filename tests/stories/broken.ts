@@ -31,12 +31,12 @@ export async function bothOf(id: string | null, scenario?: ScenarioDoc): Promise
 export async function forkOf({
   scenario,
   rule,
-  damage: harm,
+  violation,
   violations,
 }: BrokenRuleResult): Promise<ForkExplanation> {
   const engine = startEngine();
   for (;;) {
-    const answer = await engine.findFork({ scenario, rule: rule?.id ?? null, harm, violations }, 0);
+    const answer = await engine.findFork({ scenario, rule: rule?.id ?? null, violation, violations }, 0);
     if (typeof answer !== 'number') return answer;
   }
 }

@@ -74,11 +74,11 @@ export async function expectTrueCards(
   }
   for (const language of ['zh', 'en'] as const) {
     await loadLanguage(language);
-    const told = describeFailureFork(fork, both);
+    const description = describeFailureFork(fork, both);
     const text = [
-      ...[...told.cards, ...told.instead].map((card) => card.text + card.lapse),
-      told.origin,
-      told.later,
+      ...[...description.cards, ...description.instead].map((card) => card.text + card.lapse),
+      description.origin,
+      description.later,
     ].join('\n');
     expect(text).not.toMatch(/undefined|NaN|\d{10}|\b(cdc|etcd|raft|raw|kv|txn)\.[a-z]/);
     for (const value of misorderedValuesIn(fork) ?? []) expect(text).toContain(value);

@@ -7,9 +7,9 @@ import { describeFailureFork } from '../../src/ui/breaking/fork/describe-fork.ts
 import type { BrokenRuleResult } from '../../src/ui/breaking/run-both.ts';
 import { loadLanguage } from '../../src/ui/strings/index.ts';
 
-function badLabelsAt(width: number, told: ReturnType<typeof labelRaceHistory>): string[] {
+function badLabelsAt(width: number, history: ReturnType<typeof labelRaceHistory>): string[] {
   const bad: string[] = [];
-  const { bars, marks, flights, overlaps: shaded, saved } = layoutHistory(told, width, 280);
+  const { bars, marks, flights, overlaps: shaded, saved } = layoutHistory(history, width, 280);
   const labels = [...bars, ...marks, ...flights, ...shaded, ...(saved?.marks ?? [])].flatMap(({ text }) =>
     text === null || text.words === '' ? [] : text,
   );
@@ -19,7 +19,7 @@ function badLabelsAt(width: number, told: ReturnType<typeof labelRaceHistory>): 
     if (isOutside || isCovered || /undefined|NaN/.test(words)) bad.push(`${words} at ${width}`);
   }
   const placed = labels.map(({ words }) => words);
-  for (const { label } of [...told.flights, ...told.overlaps])
+  for (const { label } of [...history.flights, ...history.overlaps])
     if (label !== '' && !placed.includes(label) && width > 1000) bad.push(`no place for ${label}`);
   return bad;
 }
@@ -29,12 +29,12 @@ export async function badLabelsIn(both: BrokenRuleResult, fork: ForkExplanation)
   const bad: string[] = [];
   for (const language of ['zh', 'en'] as const) {
     await loadLanguage(language);
-    const told = labelRaceHistory(
+    const history = labelRaceHistory(
       fork,
       must(fork.history, 'a history'),
       describeFailureFork(fork, both).names,
     );
-    bad.push(...[870, 1320, 1870].flatMap((width) => badLabelsAt(width, told)));
+    bad.push(...[870, 1320, 1870].flatMap((width) => badLabelsAt(width, history)));
   }
   return bad;
 }

@@ -51,10 +51,10 @@ describe.each(LEARNING_PATH_IDS)('the stops of %s', (design) => {
   });
 
   test('are translated, with the same figures and one marked phrase', () => {
-    const told = stops.flatMap(({ caption, button = [], switches = [], answers }) =>
+    const sentences = stops.flatMap(({ caption, button = [], switches = [], answers }) =>
       [caption, button, switches.flatMap(buttonLabelsOf), Object.values(answers?.sentences ?? {})].flat(),
     );
-    for (const english of [...told, ...asked]) {
+    for (const english of [...sentences, ...asked]) {
       const chinese = LESSONS_ZH.get(english) ?? english;
       expect(chinese).toMatch(/\p{Script=Han}/u);
       expect([english, numbersIn(chinese), chinese.split('**').length]).toEqual([

@@ -43,7 +43,7 @@ test.each(CATALOGUE.map(({ id }) => id))(
     if (env['UPDATE_GOLDEN'] === '1') writeGolden(golden);
     expect.soft(golden).toEqual(readGolden(id));
     expect.soft(unknown, 'seconds at which a wait shows no cause').toEqual(UNKNOWN[id] ?? []);
-    expectEveryCaptionTold(engine);
+    expectEveryCaptionShown(engine);
     expect.soft(await hurriedCaptions(engine), 'captions that cannot be read').toEqual([]);
     expectResultOfItsRow(engine);
   },
@@ -67,18 +67,18 @@ function waitsWithoutCause(engine: Engine): boolean {
 }
 
 function expectCaptionsInOrder(engine: Engine): void {
-  const told = engine.doc.beats
+  const reported = engine.doc.beats
     .map(({ on, caption }) =>
       'at' in on ? on.at : (engine.marks().find(({ says }) => says === caption)?.at ?? Infinity),
     )
     .map((at) => Math.min(at, GOLDEN_US));
-  expect.soft(told, 'captions come in their order').toEqual(told.toSorted((a, b) => a - b));
+  expect.soft(reported, 'captions come in their order').toEqual(reported.toSorted((a, b) => a - b));
 }
 
 /** A caption whose event no longer happens means that the story has lost its point. */
-function expectEveryCaptionTold(engine: Engine): void {
-  const told = new Set(engine.marks().map(({ says }) => says));
-  const untold = engine.doc.beats.filter(({ on, caption }) => 'kind' in on && !told.has(caption));
+function expectEveryCaptionShown(engine: Engine): void {
+  const reported = new Set(engine.marks().map(({ says }) => says));
+  const untold = engine.doc.beats.filter(({ on, caption }) => 'kind' in on && !reported.has(caption));
   expect
     .soft(
       untold.map(({ id }) => id),
@@ -90,9 +90,9 @@ function expectEveryCaptionTold(engine: Engine): void {
 /** It ends ok, unless its row in the catalogue says why not. */
 function expectResultOfItsRow(engine: Engine): void {
   const { outcome } = engine.report();
-  const told = describeOutcome(outcome).map((sentence) => formatStatement(sentence, english));
+  const statements = describeOutcome(outcome).map((sentence) => formatStatement(sentence, english));
   expect(engine.violations).toEqual([]);
-  expect(outcome.result, told.join(' ')).toBe(
+  expect(outcome.result, statements.join(' ')).toBe(
     storyRowOf(engine.doc.id)?.degradedBy === undefined ? 'ok' : 'degraded',
   );
   expect(engine.frame().outcome).toEqual(outcome);

@@ -17,7 +17,7 @@ const taught = new Set(
 );
 
 /** The receipt, compared with what the check counted by itself. */
-function expectTrue({ damage: { says }, receipt, halves }: BrokenRuleResult): void {
+function expectTrue({ violation: { says }, receipt, halves }: BrokenRuleResult): void {
   if (receipt === null) return expect(evidenceKindForViolation(says)).toBe('promise');
   expect(receipt.holds).toBe(false);
   if (receipt.form === 'rows') {
@@ -36,7 +36,7 @@ function expectTrue({ damage: { says }, receipt, halves }: BrokenRuleResult): vo
     }
     return;
   }
-  const values = [receipt.told.value, receipt.found.value];
+  const values = [receipt.promised.value, receipt.found.value];
   expect(values).not.toEqual([null, null]);
   // The check shortens long values.
   const start = (value: string | number | null) => (value === null ? null : String(value).slice(0, 12));
@@ -48,14 +48,14 @@ function expectTrue({ damage: { says }, receipt, halves }: BrokenRuleResult): vo
   else if (says[0] === 'txn-atomicity.carried-in-part') expect(values).toEqual([1000, expect.any(Number)]);
 }
 
-export function expectHarmTold(rule: RuleSpec, found: BrokenRuleResult): void {
+export function expectViolationDescribed(rule: RuleSpec, found: BrokenRuleResult): void {
   const { halves, receipt } = found;
   if (halves !== null && receipt !== null) {
     expect(halves.safe.receipt?.holds).toBe(true);
     expect({ ...halves.safe.receipt, holds: null }).not.toEqual({ ...receipt, holds: null });
   }
   if (taught.has(rule.id))
-    expect([evidenceKindForViolation(found.damage.says) === 'promise', halves === null]).toEqual([
+    expect([evidenceKindForViolation(found.violation.says) === 'promise', halves === null]).toEqual([
       false,
       false,
     ]);
@@ -64,7 +64,7 @@ export function expectHarmTold(rule: RuleSpec, found: BrokenRuleResult): void {
   expectTrue(found);
   for (const words of [english, chinese])
     expect(
-      parseMarkup(words(found.damage.says, found.guarantee, String)).filter(({ marked }) => marked),
+      parseMarkup(words(found.violation.says, found.guarantee, String)).filter(({ marked }) => marked),
     ).toHaveLength(1);
-  expect(english(found.damage.says, found.guarantee, String)).not.toContain('no longer holds');
+  expect(english(found.violation.says, found.guarantee, String)).not.toContain('no longer holds');
 }

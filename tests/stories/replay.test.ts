@@ -50,7 +50,7 @@ test.each([...stories])(
     const engine = must(built.ok ? built.value : null, 'an engine');
     if (!TOO_LARGE_TO_ACT_IN.includes(id)) {
       const { commands } = engine.doc;
-      expectKillToBeTold(engine, scenario);
+      expectKillDescribed(engine, scenario);
       engine.rewrite(commands);
       expectSuggestionsToBePossible(engine);
     }
@@ -63,7 +63,7 @@ test.each([...stories])(
 );
 
 /** Kills the store with the most leaders. The captions must give way to a sentence that is true of this run. */
-function expectKillToBeTold(engine: Engine, scenario: ScenarioDoc): void {
+function expectKillDescribed(engine: Engine, scenario: ScenarioDoc): void {
   const at = Math.min(scenario.untilUs / 2, 2 * US_PER_S);
   engine.advance(at);
   const { stores, regions } = engine.frame();
@@ -135,7 +135,7 @@ function expectVerbAtEndToBeMeasured(engine: Engine, story: ScenarioDoc): void {
   }
 
   const frame = engine.frame();
-  const past = engine.print(frame.at - 1);
+  const past = engine.linkFingerprint(frame.at - 1);
   const actions = defaultActionButtonVerbs(
     frame,
     actionTargetRegion(frame, null, null),
@@ -154,7 +154,7 @@ function expectVerbAtEndToBeMeasured(engine: Engine, story: ScenarioDoc): void {
   expect(plain).not.toMatch(/too soon|did not settle|no write was there|keep the run/i);
   expect(experiment?.pair.without.writes).toBeGreaterThan(0);
   expect([engine.state, engine.violations]).toEqual(['running', []]);
-  expect(engine.print(frame.at - 1)).toEqual(past);
+  expect(engine.linkFingerprint(frame.at - 1)).toEqual(past);
   // A replay throws where it differs from the first pass.
   const { at, fingerprint } = engine;
   engine.seek(frame.at - 1);

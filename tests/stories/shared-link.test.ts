@@ -38,7 +38,7 @@ async function bothSides(opened: ScenarioDoc, sent: ScenarioDoc) {
 }
 
 /** With the run itself, this is all that a sentence is made from. */
-function tellingOf({ original, scenario }: { original: ScenarioDoc; scenario: ScenarioDoc }) {
+function textsOf({ original, scenario }: { original: ScenarioDoc; scenario: ScenarioDoc }) {
   const { commands } = scenario;
   return {
     from: traceNarrationStart(original, scenario, commands),
@@ -46,14 +46,14 @@ function tellingOf({ original, scenario }: { original: ScenarioDoc; scenario: Sc
   };
 }
 
-const clicksIn = (side: Parameters<typeof tellingOf>[0]) =>
-  tellingOf(side).episodes.flatMap(({ isMine, commands }) => (isMine ? commands : []));
+const clicksIn = (side: Parameters<typeof textsOf>[0]) =>
+  textsOf(side).episodes.flatMap(({ isMine, commands }) => (isMine ? commands : []));
 
 test('in every story with a script, the reader of a link made after a click is told what its sender was', async () => {
   expect(SCRIPTED.length).toBeGreaterThan(100);
   for (const story of SCRIPTED) {
     const { sender, reader } = await bothSides(story, clicked(story));
-    expect(tellingOf(reader), story.id).toEqual(tellingOf(sender));
+    expect(textsOf(reader), story.id).toEqual(textsOf(sender));
     expect(clicksIn(reader), story.id).toMatchObject([{ do: 'pause', process: 'client-1' }]);
   }
 });
@@ -63,14 +63,14 @@ test('on production timers the captions give way, and the script is still not th
     const slow = withTimers(story, 'real');
     if (slow === story) continue;
     const { reader } = await bothSides(slow, slow);
-    expect([tellingOf(reader).from, clicksIn(reader)], story.id).toEqual([-1, []]);
+    expect([textsOf(reader).from, clicksIn(reader)], story.id).toEqual([-1, []]);
   }
 });
 
 test('a link of somebody’s own scenario says which commands were clicks', async () => {
   const own = { ...storyOf('first-light'), id: 'my-own' };
   const { sender, reader } = await bothSides(own, clicked(own));
-  expect(tellingOf(reader)).toEqual(tellingOf(sender));
+  expect(textsOf(reader)).toEqual(textsOf(sender));
   expect(clicksIn(reader)).toHaveLength(1);
 });
 
@@ -84,7 +84,7 @@ test('a link says itself which commands were clicks, whatever the script is toda
     const reader = { scenario: doc, original: originalScenarioOf(doc, view.clicks) };
     expect(clicksIn(reader)).toEqual(clicks.map((index) => sent.commands[index]));
     // Today's captions end where the former script begins.
-    expect(tellingOf(reader).from).toBe(1_234);
+    expect(textsOf(reader).from).toBe(1_234);
   }
 });
 

@@ -69,7 +69,7 @@ test('lying disks have no rule, but their commands and their harm', async () => 
   expect(lines.join('\n')).toMatch(/disk of store.[23] acknowledges what it has not written/);
   // Asked about a rule that is not to blame, it does not say that nothing broke.
   expect(await runWithAndWithoutRule(startEngine, ruleById('R-SORT'), scenario)).toMatchObject({
-    value: { damage: { check: both.damage.check } },
+    value: { damage: { check: both.violation.check } },
   });
 }, 120_000);
 
@@ -99,14 +99,16 @@ test('an unsafe recovery is told by the writes that it loses, and lost disks are
   const first = { at: 5_000_000, check: 'snapshot-cut', says, isForfeited: true };
   const verdict = {
     first,
-    forfeited: [first, both.damage],
+    forfeited: [first, both.violation],
     rule: null,
     remaining: [],
     tried: [],
     untried: 0,
   };
   const busy = () => Object.assign(startEngine(), { findRule: () => Promise.resolve(verdict) });
-  expect(await runWithAndWithoutRule(busy, null, scenario)).toMatchObject({ value: { damage: both.damage } });
+  expect(await runWithAndWithoutRule(busy, null, scenario)).toMatchObject({
+    value: { damage: both.violation },
+  });
 });
 
 test('where several stores lack a rule, the step is that of the store in the harm', async () => {

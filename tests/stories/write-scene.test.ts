@@ -51,8 +51,8 @@ function stopOf(id: string) {
 }
 
 /** `3>1` has arrived, `3~1` is on its way, and an `x` marks a receiver that is down. */
-function arrowsOf({ talk }: RaftBasicsScene): string[] {
-  return (talk?.messages ?? []).map(
+function arrowsOf({ exchange }: RaftBasicsScene): string[] {
+  return (exchange?.messages ?? []).map(
     ({ from, to, share, isLost }) => `${from}${share < 1 ? '~' : '>'}${to}${isLost ? 'x' : ''}`,
   );
 }
@@ -95,7 +95,7 @@ describe('a stop draws what its sentence says', () => {
     const scene = buildRaftBasicsScene(await player(run).momentAt(stop.at), true);
     expect(scene.stores.map(({ role }) => role).join(' ')).toBe(roles);
     expect(copiesOf(scene)?.join(' ')).toBe(copies);
-    expect(scene.talk?.says).toEqual(says);
+    expect(scene.exchange?.says).toEqual(says);
     expect(arrowsOf(scene).join(' ')).toBe(arrows);
     expect([scene.count.of, ...scene.count.dots].join(' ')).toBe(count);
     expect(scene.staleRead).toBeNull();
@@ -167,24 +167,24 @@ test('whichever stores die and return, every role, vote and refusal is in the tr
   const tallies = new Set<string>();
   for (let at = stop.at; at < untilUs; at += 100_000) {
     const scene = buildRaftBasicsScene(await momentAt(at), true);
-    const { stores, talk, count } = scene;
+    const { stores, exchange, count } = scene;
     expect(stores.map(({ role }) => role !== 'down')).toEqual(
       [1, 2, 3].map((id) => trace.isUp(`store-${id}`)),
     );
     expect(stores.find(({ role }) => role === 'leader')?.id).toBe(trace.leaderOf(1));
     expect(copiesOf(scene)).toEqual(['disk', 'disk', 'disk']);
-    if (talk?.says !== 'vote') continue;
+    if (exchange?.says !== 'vote') continue;
     tallies.add(
       count.dots
         .filter((dot) => dot !== 'none')
         .sort()
         .join(),
     );
-    for (const { store, refusal, at: decidedAt } of talk.answers.filter(
-      (each) => each.store !== talk.speaker,
+    for (const { store, refusal, at: decidedAt } of exchange.answers.filter(
+      (each) => each.store !== exchange.speaker,
     ))
       expect(trace.all('quorum.answered')).toContainEqual(
-        expect.objectContaining({ asker: talk.speaker, store, reason: refusal, at: decidedAt }),
+        expect.objectContaining({ asker: exchange.speaker, store, reason: refusal, at: decidedAt }),
       );
   }
   expect([...tallies]).toEqual(expect.arrayContaining(['yes', 'yes,yes']));

@@ -194,7 +194,7 @@ describe('downstream equality', () => {
   it('includes a write of the very last queue item', () => {
     const history = changefeed()
       .write('a', 10, '1')
-      .atOnce((at) => at.mirrored('a', 5, 10, '1').drained());
+      .atOnce((step) => step.mirrored('a', 5, 10, '1').drained());
     expect(runCheck(downstreamEqualityCheck, history).words).toEqual([]);
   });
 

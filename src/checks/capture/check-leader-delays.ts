@@ -1,8 +1,8 @@
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf } from '../../model/trace.ts';
-import type { PeerColumn, RegionStateTable } from '../basis/region-state-table.ts';
-import { storeName } from '../basis/store-name.ts';
+import type { PeerColumn, RegionStateTable } from '../shared/region-state-table.ts';
+import { storeName } from '../shared/store-name.ts';
 
 /**
  * Determines whether a round of CheckLeader had to wait for its time-out. One round covers all Regions of a store, so one Region whose

@@ -4,15 +4,15 @@ import { clusterOf } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { DownstreamFinding } from '../../model/words/violations/capture.ts';
-import { ChangefeedScopes, isChangefeedRemoval, scopeCoversChange } from '../basis/changefeed-scopes.ts';
-import type { ChangefeedScope } from '../basis/changefeed-scopes.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import { ChangefeedScopes, isChangefeedRemoval, scopeCoversChange } from '../shared/changefeed-scopes.ts';
+import type { ChangefeedScope } from '../shared/changefeed-scopes.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { CopyOnWriteNumbers } from '../basis/copy-on-write.ts';
-import type { AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
-import type { KeyIdTable } from '../basis/key-table.ts';
-import type { ReplicatedTables } from '../basis/replicated-tables.ts';
+import { CopyOnWriteNumbers } from '../shared/copy-on-write.ts';
+import type { AppliedWriteTracker, WriteProposal } from '../shared/applied-writes.ts';
+import type { KeyIdTable } from '../shared/key-table.ts';
+import type { ReplicatedTables } from '../shared/replicated-tables.ts';
 
 const INFO = {
   id: 'checkpoint-soundness',
@@ -34,8 +34,8 @@ type Due = SortedBTree<number, readonly number[]>;
 class CheckpointSoundness extends CheckBase {
   private readonly keys: KeyIdTable;
   private readonly writes: AppliedWriteTracker;
-  private readonly owed: ReplicatedTables;
-  private readonly choices: SharedCheckState['choices'];
+  private readonly replicated: ReplicatedTables;
+  private readonly forfeited: SharedCheckState['forfeited'];
   private scopes = new ChangefeedScopes();
   private due = new Map<ChangefeedId, Due>();
   /** Per key: the newest upstream timestamp. */
@@ -53,14 +53,17 @@ class CheckpointSoundness extends CheckBase {
 
   private readonly bdrMode: boolean;
 
-  constructor({ keys, writes, owed, choices, bdrMode }: SharedCheckState, source: ClusterName = 'upstream') {
+  constructor(
+    { keys, writes, replicated, forfeited, bdrMode }: SharedCheckState,
+    source: ClusterName = 'upstream',
+  ) {
     super(INFO, writes);
     this.bdrMode = bdrMode;
     this.scopes.source = source;
     this.keys = keys;
     this.writes = writes;
-    this.owed = owed;
-    this.choices = choices;
+    this.replicated = replicated;
+    this.forfeited = forfeited;
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
@@ -88,8 +91,8 @@ class CheckpointSoundness extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): CheckpointSoundness {
-    const copy = new CheckpointSoundness(basis);
+  clone(shared: SharedCheckState): CheckpointSoundness {
+    const copy = new CheckpointSoundness(shared);
     copy.evaluations = this.evaluations;
     copy.scopes = this.scopes.clone();
     for (const [changefeed, due] of this.due) copy.due.set(changefeed, due.clone());
@@ -151,7 +154,7 @@ class CheckpointSoundness extends CheckBase {
     const lacking: { key: string; id: number; ts: Ts }[] = [];
     due.forRange(0, event.checkpoint, true, (ts, keys) => {
       for (const key of keys) {
-        if (!this.owes(scope, ts, key)) continue;
+        if (!this.mustDeliver(scope, ts, key)) continue;
         this.evaluations++;
         if (this.carried.get(key) < ts) lacking.push({ key: this.keys.keyOf(key), id: key, ts: ts as Ts });
       }
@@ -159,8 +162,8 @@ class CheckpointSoundness extends CheckBase {
     due.deleteRange(0, event.checkpoint, true);
     const { changefeed, checkpoint } = event;
     // A second changefeed can overwrite a change that has arrived, but cannot keep one from arriving.
-    const groups = this.choices.splitByCause(this.id, lacking, ({ key, id, ts }) =>
-      this.overwritten.get(id) >= ts ? this.choices.secondWriterOf(key) : null,
+    const groups = this.forfeited.splitByCause(this.id, lacking, ({ key, id, ts }) =>
+      this.overwritten.get(id) >= ts ? this.forfeited.secondWriterOf(key) : null,
     );
     for (const { cause, wrong } of groups) {
       const [{ key, id, ts }] = wrong;
@@ -177,12 +180,12 @@ class CheckpointSoundness extends CheckBase {
     }
   }
 
-  private owes(scope: ChangefeedScope, ts: number, key: number): boolean {
+  private mustDeliver(scope: ChangefeedScope, ts: number, key: number): boolean {
     const name = this.keys.keyOf(key);
     return (
       ts > scope.startTs &&
       ts >= this.scanned.get(key) &&
-      scopeCoversChange(scope, name, ts, this.owed) &&
+      scopeCoversChange(scope, name, ts, this.replicated) &&
       !this.writes.isLate(name, ts)
     );
   }
@@ -198,10 +201,10 @@ class CheckpointSoundness extends CheckBase {
 /** Runs the check once per direction, because in bidirectional (BDR) mode each cluster is the upstream of one changefeed. */
 class BothDirections extends CheckBase {
   constructor(
-    basis: SharedCheckState,
+    shared: SharedCheckState,
     private readonly directions: readonly CheckpointSoundness[],
   ) {
-    super(INFO, basis.writes);
+    super(INFO, shared.writes);
     this.count();
   }
 
@@ -210,10 +213,10 @@ class BothDirections extends CheckBase {
     this.count();
   }
 
-  clone(basis: SharedCheckState): BothDirections {
+  clone(shared: SharedCheckState): BothDirections {
     return new BothDirections(
-      basis,
-      this.directions.map((direction) => direction.clone(basis)),
+      shared,
+      this.directions.map((direction) => direction.clone(shared)),
     );
   }
 
@@ -229,11 +232,11 @@ function add(due: Due, ts: number, key: number): void {
 
 export const checkpointSoundnessCheck: CheckSpec = {
   ...INFO,
-  create: (basis) =>
-    basis.bdrMode
-      ? new BothDirections(basis, [
-          new CheckpointSoundness(basis),
-          new CheckpointSoundness(basis, 'recovery'),
+  create: (shared) =>
+    shared.bdrMode
+      ? new BothDirections(shared, [
+          new CheckpointSoundness(shared),
+          new CheckpointSoundness(shared, 'recovery'),
         ])
-      : new CheckpointSoundness(basis),
+      : new CheckpointSoundness(shared),
 };

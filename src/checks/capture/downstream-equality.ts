@@ -10,9 +10,9 @@ import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import { formatFirstKeys } from '../../model/verdict.ts';
 import type { KeyDifference } from '../../model/words/violations/capture.ts';
-import { ChangefeedScopes, scopeCoversChange, coversAllKeys } from '../basis/changefeed-scopes.ts';
-import type { ChangefeedScope } from '../basis/changefeed-scopes.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import { ChangefeedScopes, scopeCoversChange, coversAllKeys } from '../shared/changefeed-scopes.ts';
+import type { ChangefeedScope } from '../shared/changefeed-scopes.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type {
   TargetBacklog,
   CheckInfo,
@@ -22,14 +22,14 @@ import type {
   ReportViolation,
 } from '../check.ts';
 import { CheckBase, keyComparisonOf } from '../check.ts';
-import type { ForfeitedGuarantees } from '../basis/forfeited-guarantees.ts';
-import { CopyOnWriteNumbers } from '../basis/copy-on-write.ts';
-import type { AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
-import type { KeyIdTable } from '../basis/key-table.ts';
-import { KeyStatusTally } from '../basis/key-tally.ts';
-import { TtlVersions } from '../basis/ttl-versions.ts';
-import type { TtlVersion } from '../basis/ttl-versions.ts';
-import type { ReplicatedTables } from '../basis/replicated-tables.ts';
+import type { ForfeitedGuarantees } from '../shared/forfeited-guarantees.ts';
+import { CopyOnWriteNumbers } from '../shared/copy-on-write.ts';
+import type { AppliedWriteTracker, WriteProposal } from '../shared/applied-writes.ts';
+import type { KeyIdTable } from '../shared/key-table.ts';
+import { KeyStatusTally } from '../shared/key-tally.ts';
+import { TtlVersions } from '../shared/ttl-versions.ts';
+import type { TtlVersion } from '../shared/ttl-versions.ts';
+import type { ReplicatedTables } from '../shared/replicated-tables.ts';
 
 const INFO = {
   id: 'downstream-equality',
@@ -110,9 +110,9 @@ function isOver({ expireS }: TtlVersion, at: number): boolean {
 export class DownstreamEquality extends CheckBase {
   private readonly keys: KeyIdTable;
   private readonly writes: AppliedWriteTracker;
-  private readonly owed: ReplicatedTables;
-  private readonly choices: ForfeitedGuarantees;
-  private mortal = new TtlVersions();
+  private readonly replicated: ReplicatedTables;
+  private readonly forfeited: ForfeitedGuarantees;
+  private ttlVersions = new TtlVersions();
   /** Keys that the sink deleted before their time to live was over, possibly because of a wrong clock. */
   private early = new Map<number, Early>();
   private scopes = new ChangefeedScopes();
@@ -161,13 +161,13 @@ export class DownstreamEquality extends CheckBase {
   /** True if clients write to both clusters, so a difference may be a change in flight in either direction. */
   private readonly isTwoWay: boolean;
 
-  constructor({ keys, writes, choices, owed, bdrMode }: SharedCheckState) {
+  constructor({ keys, writes, forfeited, replicated, bdrMode }: SharedCheckState) {
     super(INFO, writes);
     this.isTwoWay = bdrMode;
     this.keys = keys;
     this.writes = writes;
-    this.owed = owed;
-    this.choices = choices;
+    this.replicated = replicated;
+    this.forfeited = forfeited;
     this.surveyed = new KeyStatusTally(keys);
     this.leftBehind = new KeyStatusTally(keys);
   }
@@ -179,7 +179,7 @@ export class DownstreamEquality extends CheckBase {
     this.scopes.observe(event);
     if (kind === 'cdc.subscribed' && this.scopes.get(event.changefeed) !== null)
       this.firstStartTs = Math.min(this.firstStartTs, event.checkpointTs);
-    if (kind === 'raw.proposed') this.mortal.onProposed(event);
+    if (kind === 'raw.proposed') this.ttlVersions.onProposed(event);
     if (kind === 'recovery.reversed') this.onReversed();
     if (kind === 'backup.began') this.onBackup(event.backupTs);
     if (kind === 'backup.restored') this.onRestored(event, record, report);
@@ -221,7 +221,7 @@ export class DownstreamEquality extends CheckBase {
     if (this.carriesEverything() && !this.hasExpiries) return this.counts.comparison();
     const nowS = this.expireUntil(now);
     const scopes = this.scopes.all();
-    const skips = this.choices.newest('skip') !== null;
+    const skips = this.forfeited.newest('skip') !== null;
     this.surveyed.update([skips, ...this.inputs()], (key) => {
       if (!this.inScope(key, scopes) && !(skips && this.wasSkipped(key))) return null;
       return this.differs(key) && !this.differsAt(key, nowS) ? null : this.status(key);
@@ -230,7 +230,7 @@ export class DownstreamEquality extends CheckBase {
   }
 
   caveats(now: SimTime): readonly Caveat[] {
-    const skip = this.choices.newest('skip');
+    const skip = this.forfeited.newest('skip');
     if (skip === null || !this.hasSomethingToCompare()) return [];
     const nowS = this.expireUntil(now);
     this.leftBehind.update(this.inputs(), (key) =>
@@ -247,10 +247,10 @@ export class DownstreamEquality extends CheckBase {
     ];
   }
 
-  clone(basis: SharedCheckState): DownstreamEquality {
-    const copy = new DownstreamEquality(basis);
+  clone(shared: SharedCheckState): DownstreamEquality {
+    const copy = new DownstreamEquality(shared);
     copy.evaluations = this.evaluations;
-    copy.mortal = this.mortal.clone();
+    copy.ttlVersions = this.ttlVersions.clone();
     copy.early = new Map(this.early);
     copy.scopes = this.scopes.clone();
     copy.upstream = this.upstream.clone();
@@ -287,14 +287,14 @@ export class DownstreamEquality extends CheckBase {
     } else {
       this.recoveryWritten = true;
       // The sink writes a delete for a value that has already expired. That delete counts as a copy of the value.
-      const mortal = write.value === null ? this.mortal.find(write.key, write.sourceTs) : null;
-      const over = mortal !== null && isOver(mortal, at);
+      const expiring = write.value === null ? this.ttlVersions.find(write.key, write.sourceTs) : null;
+      const over = expiring !== null && isOver(expiring, at);
       if (
         this.downstream.write(
           key,
           write.ts,
-          over ? mortal.value : write.value,
-          over ? mortal.expireS : expireS,
+          over ? expiring.value : write.value,
+          over ? expiring.expireS : expireS,
         )
       ) {
         const replaced = this.carried.get(key);
@@ -302,8 +302,8 @@ export class DownstreamEquality extends CheckBase {
           this.overwritten.set(key, replaced);
         this.carried.set(key, write.sourceTs);
         this.missedTs.set(key, this.upstream.ts.get(key));
-        if (mortal === null || over) this.early.delete(key);
-        else this.early.set(key, { ts: write.ts, ...mortal });
+        if (expiring === null || over) this.early.delete(key);
+        else this.early.set(key, { ts: write.ts, ...expiring });
       }
     }
     this.recount(key, before);
@@ -335,7 +335,7 @@ export class DownstreamEquality extends CheckBase {
       this.scopes.version,
       this.scopes.leftovers,
       this.firstStartTs,
-      ...this.owed.inputs,
+      ...this.replicated.inputs,
     ];
   }
 
@@ -387,7 +387,7 @@ export class DownstreamEquality extends CheckBase {
   }
 
   private onBackup(ts: Ts): void {
-    const cause = this.choices.command('backup');
+    const cause = this.forfeited.command('backup');
     if (cause !== null && ts > (this.backup?.ts ?? 0)) this.backup = { ts, cause };
   }
 
@@ -400,7 +400,11 @@ export class DownstreamEquality extends CheckBase {
     for (let key = 0; key < this.keys.size; key++) {
       const name = this.keys.keyOf(key);
       const ts = this.upstream.ts.get(key) as Ts;
-      if (this.upstream.code.get(key) === 0 || ts > event.backupTs || this.mortal.find(name, ts) !== null)
+      if (
+        this.upstream.code.get(key) === 0 ||
+        ts > event.backupTs ||
+        this.ttlVersions.find(name, ts) !== null
+      )
         continue;
       if (!rangeContains(event, encodeRawKey(name))) continue;
       this.evaluations++;
@@ -424,7 +428,7 @@ export class DownstreamEquality extends CheckBase {
       .filter((id) => this.differs(id))
       .map((id) => ({ id, key: this.keys.keyOf(id) }))
       .sort((a, b) => (a.key < b.key ? -1 : 1));
-    for (const { cause, wrong } of this.choices.splitByCause(this.id, differing, ({ id }) =>
+    for (const { cause, wrong } of this.forfeited.splitByCause(this.id, differing, ({ id }) =>
       this.causeOf(id),
     )) {
       const count = (status: Status) => wrong.filter(({ id }) => this.status(id) === status).length;
@@ -445,7 +449,7 @@ export class DownstreamEquality extends CheckBase {
     const wasOverwritten = this.overwritten.get(key) >= this.upstream.ts.get(key);
     return (
       (this.restored ? this.tooLate.get(key) : undefined) ??
-      (wasOverwritten ? this.choices.secondWriterOf(this.keys.keyOf(key)) : null)
+      (wasOverwritten ? this.forfeited.secondWriterOf(this.keys.keyOf(key)) : null)
     );
   }
 
@@ -489,7 +493,7 @@ export class DownstreamEquality extends CheckBase {
       scopes.some(
         (scope) =>
           coversAllKeys(scope) &&
-          !this.owed.hasFilter(scope.changefeed) &&
+          !this.replicated.hasFilter(scope.changefeed) &&
           scope.startTs < this.firstUpstreamTs,
       )
     );
@@ -510,11 +514,11 @@ export class DownstreamEquality extends CheckBase {
   }
 
   private holds(scope: ChangefeedScope, key: number): boolean {
-    return scopeCoversChange(scope, this.keys.keyOf(key), this.upstream.ts.get(key), this.owed);
+    return scopeCoversChange(scope, this.keys.keyOf(key), this.upstream.ts.get(key), this.replicated);
   }
 }
 
 export const downstreamEqualityCheck: CheckSpec = {
   ...INFO,
-  create: (basis) => new DownstreamEquality(basis),
+  create: (shared) => new DownstreamEquality(shared),
 };

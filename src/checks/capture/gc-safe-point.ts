@@ -6,8 +6,8 @@ import type { Ts } from '../../model/ts.ts';
 import { maxTs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
-import type { AppliedTxnTracker } from '../basis/applied-txns.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
+import type { AppliedTxnTracker } from '../shared/applied-txns.ts';
 
 const INFO = {
   id: 'gc-safe-point',

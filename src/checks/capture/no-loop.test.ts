@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { SharedCheckState } from '../basis/shared-state.ts';
+import { SharedCheckState } from '../shared/shared-state.ts';
 import { noReplicationLoopCheck } from './no-loop.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 

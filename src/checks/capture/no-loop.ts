@@ -1,7 +1,7 @@
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase, NoopCheck } from '../check.ts';
-import type { AppliedWriteTracker } from '../basis/applied-writes.ts';
+import type { AppliedWriteTracker } from '../shared/applied-writes.ts';
 
 const INFO = {
   id: 'no-loop',

@@ -17,12 +17,12 @@ const INFO = {
 } as const satisfies CheckInfo;
 
 /** One term of a capture as TiCDC's owner, identified by the etcd revision of its election. */
-interface Reign {
+interface OwnerTerm {
   readonly revision: number;
   readonly process: ProcessId;
 }
 
-const NOBODY: Reign = { revision: -1, process: '' };
+const NOBODY: OwnerTerm = { revision: -1, process: '' };
 
 class OwnerWrites extends CheckBase {
   /** For each capture process: the etcd revision at which it was last elected owner. */

@@ -7,14 +7,14 @@ import type { SyncpointPair } from '../../model/recovery.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import { minTs, TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { CausingCommand } from '../../model/verdict.ts';
-import type { ForfeitedGuarantees } from '../basis/forfeited-guarantees.ts';
-import type { SharedCheckState, PlannedChangefeed } from '../basis/shared-state.ts';
-import { changefeedCoversChange } from '../basis/shared-state.ts';
+import type { ForfeitedGuarantees } from '../shared/forfeited-guarantees.ts';
+import type { SharedCheckState, PlannedChangefeed } from '../shared/shared-state.ts';
+import { changefeedCoversChange } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase, NoopCheck } from '../check.ts';
-import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
-import type { KeyIdTable } from '../basis/key-table.ts';
-import type { ReplicatedTables } from '../basis/replicated-tables.ts';
+import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../shared/applied-writes.ts';
+import type { KeyIdTable } from '../shared/key-table.ts';
+import type { ReplicatedTables } from '../shared/replicated-tables.ts';
 
 const INFO = {
   id: 'point-in-time',
@@ -49,8 +49,8 @@ class Past {
   /** Adds a version of the key, and drops the versions that no read at or after `horizon` can see. */
   write(key: number, { ts, value }: WriteProposal, horizon: Ts): void {
     const before = this.versions.get(key) ?? [];
-    const at = before.findLastIndex((each) => each.ts <= ts) + 1;
-    const all = before.toSpliced(at, 0, { ts, code: value === null ? 0 : hash32(value) + 1 });
+    const index = before.findLastIndex((each) => each.ts <= ts) + 1;
+    const all = before.toSpliced(index, 0, { ts, code: value === null ? 0 : hash32(value) + 1 });
     const old = all.findLastIndex((each) => each.ts <= horizon);
     this.versions.set(key, old > 0 ? all.slice(old) : all);
   }
@@ -79,7 +79,7 @@ interface Claim extends SyncpointPair {
 class PointInTime extends CheckBase {
   private readonly keys: KeyIdTable;
   private readonly writes: AppliedWriteTracker;
-  private readonly owed: ReplicatedTables;
+  private readonly replicated: ReplicatedTables;
   private upstream = new Past();
   private downstream = new Past();
   /** The newest syncpoints of each changefeed. `logged` has the checkpoint of each changefeed's redo log. */
@@ -99,17 +99,17 @@ class PointInTime extends CheckBase {
    */
   private overtaken: readonly { readonly after: Ts; readonly before: Ts; readonly cause: CausingCommand }[] =
     [];
-  private readonly choices: ForfeitedGuarantees;
+  private readonly forfeited: ForfeitedGuarantees;
 
   constructor(
-    { keys, writes, choices, owed }: SharedCheckState,
+    { keys, writes, forfeited, replicated }: SharedCheckState,
     private changefeeds: readonly PlannedChangefeed[],
   ) {
     super(INFO, writes);
     this.keys = keys;
-    this.choices = choices;
+    this.forfeited = forfeited;
     this.writes = writes;
-    this.owed = owed;
+    this.replicated = replicated;
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
@@ -154,8 +154,8 @@ class PointInTime extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): PointInTime {
-    const copy = new PointInTime(basis, this.changefeeds);
+  clone(shared: SharedCheckState): PointInTime {
+    const copy = new PointInTime(shared, this.changefeeds);
     copy.evaluations = this.evaluations;
     copy.upstream = this.upstream.clone();
     copy.downstream = this.downstream.clone();
@@ -183,7 +183,7 @@ class PointInTime extends CheckBase {
 
   private onRedo({ changefeed, claimedTs: before }: EventOf<'recovery.began'>): void {
     const after = this.points.get(changefeed)?.at(-1)?.primaryTs ?? TS_ZERO;
-    const cause = this.choices.command('recover');
+    const cause = this.forfeited.command('recover');
     if (cause !== null) this.overtaken = [...this.overtaken, { after, before, cause }];
   }
 
@@ -198,7 +198,7 @@ class PointInTime extends CheckBase {
   ): void {
     const changefeed = this.changefeeds.find(({ id }) => id === this.recovering);
     if (changefeed === undefined) return;
-    for (const job of this.writes.catalogue.jobs.filter((each) => this.owed.job(changefeed.id, each))) {
+    for (const job of this.writes.catalogue.jobs.filter((each) => this.replicated.job(changefeed.id, each))) {
       const name = `${changefeed.id} ${job.version}`;
       const later = job.ts > claimedTs;
       // A flashback rewrites the table of DDL jobs like any other table, which undoes the later jobs.
@@ -208,7 +208,7 @@ class PointInTime extends CheckBase {
       if (this.executed.includes(name) !== later) continue;
       const says = ['point-in-time.schema', claimedTs, ...ddlVerbAndTable(job), job.ts] as const;
       const table = (job.after ?? job.before)?.id ?? 0;
-      report(this.violation(record, 0, 0, says, this.choices.secondWriterOf(recordKey(table, 0))));
+      report(this.violation(record, 0, 0, says, this.forfeited.secondWriterOf(recordKey(table, 0))));
     }
   }
 
@@ -253,13 +253,13 @@ class PointInTime extends CheckBase {
   ): void {
     const found = this.changefeeds.find(({ id }) => id === changefeed);
     // Compare only the keys that the changefeed replicates, and leave out tables that were dropped or truncated before `primaryTs`.
-    const owed = keys.filter(
+    const expected = keys.filter(
       (key) =>
-        (found === undefined || changefeedCoversChange(found, key, primaryTs, this.owed)) &&
+        (found === undefined || changefeedCoversChange(found, key, primaryTs, this.replicated)) &&
         !this.writes.isLate(key, primaryTs),
     );
-    this.evaluations += owed.length;
-    const differing = owed
+    this.evaluations += expected.length;
+    const differing = expected
       .filter(
         (key) =>
           this.upstream.codeAt(this.keys.idOf(key), primaryTs) !==
@@ -268,10 +268,10 @@ class PointInTime extends CheckBase {
       .toSorted()
       .map((key) => ({ key }));
     const redo = this.overtaken.find(({ after, before }) => after < primaryTs && primaryTs < before)?.cause;
-    const groups = this.choices.splitByCause(
+    const groups = this.forfeited.splitByCause(
       this.id,
       differing,
-      ({ key }) => redo ?? this.choices.secondWriterOf(key),
+      ({ key }) => redo ?? this.forfeited.secondWriterOf(key),
     );
     for (const { cause, wrong } of groups) {
       const says = ['point-in-time.differs', primaryTs, wrong[0].key, wrong.length - 1] as const;
@@ -282,5 +282,5 @@ class PointInTime extends CheckBase {
 
 export const pointInTimeConsistencyCheck: CheckSpec = {
   ...INFO,
-  create: (basis) => (basis.hasPoints ? new PointInTime(basis, basis.changefeeds) : new NoopCheck(INFO)),
+  create: (shared) => (shared.hasPoints ? new PointInTime(shared, shared.changefeeds) : new NoopCheck(INFO)),
 };

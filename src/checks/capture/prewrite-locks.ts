@@ -6,7 +6,7 @@ import type { SimTime } from '../../model/time.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { AppliedTxnTracker } from '../basis/applied-txns.ts';
+import type { AppliedTxnTracker } from '../shared/applied-txns.ts';
 
 export interface PrewriteLock {
   readonly key: string;

@@ -3,7 +3,7 @@ import { encodeJob, initialTables } from '../../model/catalogue.ts';
 import { REDO_DEFAULTS } from '../../model/recovery.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import { SharedCheckState } from '../basis/shared-state.ts';
+import { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckSpec } from '../check.ts';
 import { checkpointSoundnessCheck } from './checkpoint-soundness.ts';
 import { downstreamEqualityCheck } from './downstream-equality.ts';
@@ -19,13 +19,13 @@ const ts = (n: number) => n as Ts;
 
 /** Returns the violations that a check finds in a trace. The check is cloned before each record, to test `clone` too. */
 function said(spec: CheckSpec, { records }: TraceBuilder): readonly string[] {
-  let basis = new SharedCheckState(0, true, [CHANGEFEED], 0, { initial: TABLES, jobs: [] });
-  let check = spec.create(basis);
+  let shared = new SharedCheckState(0, true, [CHANGEFEED], 0, { initial: TABLES, jobs: [] });
+  let check = spec.create(shared);
   const found: string[] = [];
   for (const record of records) {
-    basis = basis.clone();
-    check = check.clone(basis);
-    if (basis.writes.tookEffect(record) || check.waits === true || check.kinds.includes(record.event.kind))
+    shared = shared.clone();
+    check = check.clone(shared);
+    if (shared.writes.tookEffect(record) || check.waits === true || check.kinds.includes(record.event.kind))
       check.observe(record, ({ says }) => found.push(says[0]));
   }
   return found;

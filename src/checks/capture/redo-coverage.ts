@@ -2,13 +2,13 @@ import { isDdlJobKey, isRecordKey, ddlJobKey } from '../../model/record-key.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { maxTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
-import { changefeedCoversChange } from '../basis/shared-state.ts';
-import type { PlannedChangefeed, SharedCheckState } from '../basis/shared-state.ts';
-import { isChangefeedRemoval } from '../basis/changefeed-scopes.ts';
+import { changefeedCoversChange } from '../shared/shared-state.ts';
+import type { PlannedChangefeed, SharedCheckState } from '../shared/shared-state.ts';
+import { isChangefeedRemoval } from '../shared/changefeed-scopes.ts';
 import { CheckBase, NoopCheck } from '../check.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
-import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
-import type { ReplicatedTables } from '../basis/replicated-tables.ts';
+import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../shared/applied-writes.ts';
+import type { ReplicatedTables } from '../shared/replicated-tables.ts';
 
 const INFO = {
   id: 'redo-coverage',
@@ -59,17 +59,17 @@ class Log {
 
 class RedoCoverage extends CheckBase {
   private readonly writes: AppliedWriteTracker;
-  private readonly owed: ReplicatedTables;
-  private readonly choices: SharedCheckState['choices'];
+  private readonly replicated: ReplicatedTables;
+  private readonly forfeited: SharedCheckState['forfeited'];
 
   constructor(
-    { writes, owed, choices }: SharedCheckState,
+    { writes, replicated, forfeited }: SharedCheckState,
     private logs: readonly Log[],
   ) {
     super(INFO, writes);
     this.writes = writes;
-    this.owed = owed;
-    this.choices = choices;
+    this.replicated = replicated;
+    this.forfeited = forfeited;
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
@@ -112,9 +112,9 @@ class RedoCoverage extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): RedoCoverage {
+  clone(shared: SharedCheckState): RedoCoverage {
     const copy = new RedoCoverage(
-      basis,
+      shared,
       this.logs.map((log) => log.clone()),
     );
     copy.evaluations = this.evaluations;
@@ -126,7 +126,7 @@ class RedoCoverage extends CheckBase {
     for (const log of this.logs) {
       if (
         !isRecordKey(key) ||
-        !changefeedCoversChange(log.changefeed, key, cluster === 'upstream' ? ts : sourceTs, this.owed)
+        !changefeedCoversChange(log.changefeed, key, cluster === 'upstream' ? ts : sourceTs, this.replicated)
       )
         continue;
       if (cluster === 'upstream') log.unlogged.set(`${ts} ${key}`, { key, ts });
@@ -146,7 +146,7 @@ class RedoCoverage extends CheckBase {
     this.evaluations++;
     if (ts <= resolved) return;
     const says = ['redo-coverage.outrun', changefeed.id, key, ts, resolved] as const;
-    const cause = write === undefined ? null : this.choices.secondWriterOf(key);
+    const cause = write === undefined ? null : this.forfeited.secondWriterOf(key);
     report(this.violation(where, write?.region ?? 0, write?.store ?? 0, says, cause));
   }
 
@@ -156,7 +156,9 @@ class RedoCoverage extends CheckBase {
     const passed = [...log.unlogged].filter(([, { ts }]) => ts <= resolved);
     for (const [name] of passed) log.unlogged.delete(name);
     const jobs = this.writes.catalogue.jobs
-      .filter((job) => job.ts > log.jobsTs && job.ts <= resolved && this.owed.job(log.changefeed.id, job))
+      .filter(
+        (job) => job.ts > log.jobsTs && job.ts <= resolved && this.replicated.job(log.changefeed.id, job),
+      )
       .map(({ version, ts }) => ({ key: ddlJobKey(version), ts }))
       .filter(({ key }) => !log.jobs.includes(key));
     log.jobsTs = log.resolved;
@@ -164,7 +166,7 @@ class RedoCoverage extends CheckBase {
       ({ key, ts }) =>
         ts > log.checkpoint &&
         !this.writes.isLate(key, ts) &&
-        (isDdlJobKey(key) || changefeedCoversChange(log.changefeed, key, ts, this.owed)),
+        (isDdlJobKey(key) || changefeedCoversChange(log.changefeed, key, ts, this.replicated)),
     );
     if (lacking !== undefined)
       report(
@@ -195,10 +197,10 @@ class RedoCoverage extends CheckBase {
 
 export const redoCoverageCheck: CheckSpec = {
   ...INFO,
-  create: (basis) => {
-    const logs = basis.changefeeds
+  create: (shared) => {
+    const logs = shared.changefeeds
       .filter(({ redo }) => redo !== undefined)
       .map((changefeed) => new Log(changefeed));
-    return logs.length > 0 ? new RedoCoverage(basis, logs) : new NoopCheck(INFO);
+    return logs.length > 0 ? new RedoCoverage(shared, logs) : new NoopCheck(INFO);
   },
 };

@@ -6,14 +6,14 @@ import type { KeyRange } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { RegionColumn } from '../basis/region-state-table.ts';
+import type { RegionColumn } from '../shared/region-state-table.ts';
 import { CheckLeaderDelays } from './check-leader-delays.ts';
 import type { PrewriteLock } from './prewrite-locks.ts';
 import { PrewriteLocks } from './prewrite-locks.ts';
-import { storeName } from '../basis/store-name.ts';
+import { storeName } from '../shared/store-name.ts';
 
 const INFO = {
   id: 'resolved-ts-progress',
@@ -109,16 +109,16 @@ class ResolvedTsProgress extends CheckBase {
   /** The newest key range of each Region. */
   private readonly ranges: RegionColumn<KeyRange & { readonly version: number }>;
 
-  constructor(private readonly basis: SharedCheckState) {
-    super(INFO, basis.txns);
-    this.leaders = basis.rows.byRegion(`${INFO.id} leaders`);
-    this.ranges = basis.rows.byRegion(`${INFO.id} ranges`);
-    this.silent = new CheckLeaderDelays(basis.rows);
+  constructor(private readonly shared: SharedCheckState) {
+    super(INFO, shared.txns);
+    this.leaders = shared.rows.byRegion(`${INFO.id} leaders`);
+    this.ranges = shared.rows.byRegion(`${INFO.id} ranges`);
+    this.silent = new CheckLeaderDelays(shared.rows);
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
-    this.locks.observe(record, this.basis.txns);
-    this.downstreamLocks.observe(record, this.basis.txns);
+    this.locks.observe(record, this.shared.txns);
+    this.downstreamLocks.observe(record, this.shared.txns);
     const event = record.event;
     const { at } = record;
     switch (event.kind) {
@@ -209,8 +209,8 @@ class ResolvedTsProgress extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): ResolvedTsProgress {
-    const copy = new ResolvedTsProgress(basis);
+  clone(shared: SharedCheckState): ResolvedTsProgress {
+    const copy = new ResolvedTsProgress(shared);
     copy.evaluations = this.evaluations;
     copy.subscriptions = new Map(this.subscriptions);
     copy.faults = this.faults;
@@ -227,7 +227,7 @@ class ResolvedTsProgress extends CheckBase {
     copy.locks = this.locks.clone();
     copy.downstreamLocks = this.downstreamLocks.clone();
     copy.downstreamStores = this.downstreamStores;
-    copy.silent = this.silent.clone(basis.rows);
+    copy.silent = this.silent.clone(shared.rows);
     copy.reported = new Set(this.reported);
     return copy;
   }
@@ -340,9 +340,9 @@ class ResolvedTsProgress extends CheckBase {
     const { at } = record;
     const name = `${lock.startTs} ${lock.key}`;
     if (this.reported.has(name)) return;
-    if (!this.isCalm(store, Math.max(since, lock.until), at, this.basis.watchdogUs)) return;
+    if (!this.isCalm(store, Math.max(since, lock.until), at, this.shared.watchdogUs)) return;
     // Only the Region of the lock's primary key can decide the transaction, so that Region must have had a leader for long enough.
-    if (at - this.ledSince(lock.primary) <= this.basis.watchdogUs) return;
+    if (at - this.ledSince(lock.primary) <= this.shared.watchdogUs) return;
     this.reported.add(name);
     const held = [region, lock.startTs, lock.key, store, at - lock.until] as const;
     report(this.violation(record, region, store, ['resolved-ts-progress.dead-lock', ...held]));
@@ -418,5 +418,5 @@ function storeOf(process: string): StoreId | null {
 
 export const resolvedTsProgressCheck: CheckSpec = {
   ...INFO,
-  create: (basis) => new ResolvedTsProgress(basis),
+  create: (shared) => new ResolvedTsProgress(shared),
 };

@@ -23,7 +23,7 @@ const INFO = {
 } as const satisfies CheckInfo;
 
 /** One store's view of a Region: whom it takes for the leader, and the epoch. */
-interface Belief {
+interface RegionView {
   readonly peer: PeerId;
   readonly leader: boolean;
   readonly term: number;
@@ -33,7 +33,7 @@ interface Belief {
   readonly stores: readonly StoreId[];
 }
 
-const UNKNOWN: Belief = { peer: 0, leader: false, term: 0, lead: 0, confVer: 0, version: 0, stores: [] };
+const UNKNOWN: RegionView = { peer: 0, leader: false, term: 0, lead: 0, confVer: 0, version: 0, stores: [] };
 
 interface Grant {
   readonly last: Ts;
@@ -41,7 +41,7 @@ interface Grant {
 }
 
 class ResolvedTsQuorum extends CheckBase {
-  private beliefs = new Map<RegionId, ReadonlyMap<StoreId, Belief>>();
+  private views = new Map<RegionId, ReadonlyMap<StoreId, RegionView>>();
   /** By Region, then store: the last time at which a majority regarded that store as leader. */
   private agreed = new Map<RegionId, ReadonlyMap<StoreId, SimTime>>();
   /** The recent timestamp grants of the upstream PD, in ascending order. */
@@ -83,7 +83,7 @@ class ResolvedTsQuorum extends CheckBase {
   clone(): ResolvedTsQuorum {
     const copy = new ResolvedTsQuorum();
     copy.evaluations = this.evaluations;
-    copy.beliefs = new Map(this.beliefs);
+    copy.views = new Map(this.views);
     copy.agreed = new Map(this.agreed);
     copy.grants = this.grants;
     return copy;
@@ -96,16 +96,16 @@ class ResolvedTsQuorum extends CheckBase {
 
   private change(
     { region, store }: { readonly region: RegionId; readonly store: StoreId },
-    news: Partial<Belief>,
+    changes: Partial<RegionView>,
     at: SimTime,
   ): void {
-    const before = this.beliefs.get(region) ?? new Map<StoreId, Belief>();
+    const before = this.views.get(region) ?? new Map<StoreId, RegionView>();
     // Before recording the change, note the time for each leader that a majority still followed until now.
-    for (const [candidate, belief] of before) {
-      if (!belief.leader || !hasMajority(before, candidate)) continue;
+    for (const [candidate, view] of before) {
+      if (!view.leader || !hasMajority(before, candidate)) continue;
       this.agreed.set(region, new Map([...(this.agreed.get(region) ?? [])]).set(candidate, at));
     }
-    this.beliefs.set(region, new Map(before).set(store, { ...(before.get(store) ?? UNKNOWN), ...news }));
+    this.views.set(region, new Map(before).set(store, { ...(before.get(store) ?? UNKNOWN), ...changes }));
   }
 
   private onResolved(event: EventOf<'cdc.resolved'>, record: TraceRecord, report: ReportViolation): void {
@@ -113,11 +113,11 @@ class ResolvedTsQuorum extends CheckBase {
     const grantedAt = this.grantedAt(ts);
     if (grantedAt === null) return;
     for (const region of regions) {
-      const beliefs = this.beliefs.get(region) ?? new Map<StoreId, Belief>();
+      const views = this.views.get(region) ?? new Map<StoreId, RegionView>();
       // Skip Regions of the downstream cluster: its PD grants its own timestamps, which are not tracked here.
-      if (beliefs.get(store)?.stores.length === 0) continue;
+      if (views.get(store)?.stores.length === 0) continue;
       this.evaluations++;
-      if (hasMajority(beliefs, store)) continue;
+      if (hasMajority(views, store)) continue;
       const agreedAt = this.agreed.get(region)?.get(store) ?? -1;
       if (agreedAt >= grantedAt) continue;
       const moments = [grantedAt, agreedAt] as const;
@@ -143,14 +143,14 @@ class ResolvedTsQuorum extends CheckBase {
  * True if `store` is a leader, and at least half of the Region's voters regard it as the leader of its term and epoch. Exactly half is
  * accepted, which is less than the store itself must require.
  */
-function hasMajority(beliefs: ReadonlyMap<StoreId, Belief>, store: StoreId): boolean {
-  const own = beliefs.get(store);
+function hasMajority(views: ReadonlyMap<StoreId, RegionView>, store: StoreId): boolean {
+  const own = views.get(store);
   if (own === undefined || !own.leader) return false;
   let agreeing = 0;
   for (const member of own.stores) {
-    const belief = beliefs.get(member);
-    if (belief === undefined || belief.term !== own.term || belief.lead !== own.peer) continue;
-    if (belief.confVer === own.confVer && belief.version === own.version) agreeing++;
+    const view = views.get(member);
+    if (view === undefined || view.term !== own.term || view.lead !== own.peer) continue;
+    if (view.confVer === own.confVer && view.version === own.version) agreeing++;
   }
   return agreeing * 2 >= own.stores.length && agreeing > 0;
 }

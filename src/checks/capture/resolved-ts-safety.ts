@@ -7,11 +7,11 @@ import type { SimTime } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { SubscriptionState } from '../../model/words/violations/capture.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
-import { RangeMap } from '../basis/range-map.ts';
+import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../shared/applied-writes.ts';
+import { RangeMap } from '../shared/range-map.ts';
 
 const INFO = {
   id: 'resolved-ts-safety',
@@ -127,8 +127,8 @@ class ResolvedTsSafety extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): ResolvedTsSafety {
-    const copy = new ResolvedTsSafety(basis);
+  clone(shared: SharedCheckState): ResolvedTsSafety {
+    const copy = new ResolvedTsSafety(shared);
     copy.evaluations = this.evaluations;
     copy.claims = this.claims.clone();
     for (const [store, claims] of this.claimsOf) copy.claimsOf.set(store, claims.clone());
@@ -177,7 +177,7 @@ class ResolvedTsSafety extends CheckBase {
     store: StoreId,
     report: ReportViolation,
   ): void {
-    const claim = claims.at(encodeRawKey(write.key));
+    const claim = claims.get(encodeRawKey(write.key));
     if (claim === null) return;
     this.evaluations++;
     if (write.ts > claim.ts) return;
@@ -293,4 +293,4 @@ function nested<K, L, V>(map: Map<K, Map<L, V>>, key: K): Map<L, V> {
   return inner;
 }
 
-export const resolvedTsSafetyCheck: CheckSpec = { ...INFO, create: (basis) => new ResolvedTsSafety(basis) };
+export const resolvedTsSafetyCheck: CheckSpec = { ...INFO, create: (shared) => new ResolvedTsSafety(shared) };

@@ -6,11 +6,11 @@ import type { KeyRange } from '../../model/region.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
-import type { RegionColumn } from '../basis/region-state-table.ts';
+import type { AppliedWriteTracker, WriteProposal } from '../shared/applied-writes.ts';
+import type { RegionColumn } from '../shared/region-state-table.ts';
 
 const INFO = {
   id: 'snapshot-cut',
@@ -128,8 +128,8 @@ class SnapshotCut extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): SnapshotCut {
-    const copy = new SnapshotCut(basis);
+  clone(shared: SharedCheckState): SnapshotCut {
+    const copy = new SnapshotCut(shared);
     copy.evaluations = this.evaluations;
     for (const [name, each] of this.subscriptions)
       copy.subscriptions.set(name, { ...each, expected: each.expected.slice() });
@@ -171,19 +171,19 @@ class SnapshotCut extends CheckBase {
     const known = this.subscriptions.get(name);
     if (known === undefined) return;
     this.evaluations++;
-    const at = known.expected.findIndex((write) => write.ts === event.ts && write.key === event.key);
-    if (at !== 0) {
+    const index = known.expected.findIndex((write) => write.ts === event.ts && write.key === event.key);
+    if (index !== 0) {
       const skipped = known.expected[0];
       const { region, requestId, store, key, ts } = event;
       const sent = [region, requestId, store, key, ts] as const;
       const unexpected = known.cut < 0 ? 'snapshot-cut.before-snapshot' : 'snapshot-cut.sent-again';
       const says: ViolationStatement =
-        at > 0 && skipped !== undefined
+        index > 0 && skipped !== undefined
           ? ['snapshot-cut.out-of-order', ...sent, skipped.key, skipped.ts]
           : [unexpected, ...sent];
-      if (at > 0 || !known.partial) report(this.violation(record, region, store, says));
+      if (index > 0 || !known.partial) report(this.violation(record, region, store, says));
     }
-    known.expected.splice(0, at + 1);
+    known.expected.splice(0, index + 1);
   }
 
   private onResolved(event: EventOf<'cdc.resolved'>, record: TraceRecord, report: ReportViolation): void {
@@ -225,4 +225,4 @@ function nameOf(event: {
   return `${event.store}/${event.region}/${event.requestId}`;
 }
 
-export const scanStreamBoundaryCheck: CheckSpec = { ...INFO, create: (basis) => new SnapshotCut(basis) };
+export const scanStreamBoundaryCheck: CheckSpec = { ...INFO, create: (shared) => new SnapshotCut(shared) };

@@ -1,9 +1,9 @@
 import type { CaptureId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
+import type { AppliedWriteTracker, WriteProposal } from '../shared/applied-writes.ts';
 
 const INFO = {
   id: 'single-writer',
@@ -64,8 +64,8 @@ class SingleWriter extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): SingleWriter {
-    const copy = new SingleWriter(basis);
+  clone(shared: SharedCheckState): SingleWriter {
+    const copy = new SingleWriter(shared);
     copy.evaluations = this.evaluations;
     copy.sent = new Map(this.sent);
     copy.holders = new Map(this.holders);
@@ -103,4 +103,4 @@ class SingleWriter extends CheckBase {
   }
 }
 
-export const singleWriterCheck: CheckSpec = { ...INFO, create: (basis) => new SingleWriter(basis) };
+export const singleWriterCheck: CheckSpec = { ...INFO, create: (shared) => new SingleWriter(shared) };

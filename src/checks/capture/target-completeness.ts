@@ -9,13 +9,13 @@ import { minTs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import { firstKeysSorted, formatFirstKeys } from '../../model/verdict.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
-import type { ForfeitedGuarantees } from '../basis/forfeited-guarantees.ts';
-import { sinkTargetOf } from '../basis/forfeited-guarantees.ts';
-import { CopyOnWriteNumbers } from '../basis/copy-on-write.ts';
-import type { KeyIdTable } from '../basis/key-table.ts';
-import { KeyStatusTally } from '../basis/key-tally.ts';
-import type { ReplicatedTables } from '../basis/replicated-tables.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
+import type { ForfeitedGuarantees } from '../shared/forfeited-guarantees.ts';
+import { sinkTargetOf } from '../shared/forfeited-guarantees.ts';
+import { CopyOnWriteNumbers } from '../shared/copy-on-write.ts';
+import type { KeyIdTable } from '../shared/key-table.ts';
+import { KeyStatusTally } from '../shared/key-tally.ts';
+import type { ReplicatedTables } from '../shared/replicated-tables.ts';
 import type {
   TargetBacklog,
   CheckInfo,
@@ -26,7 +26,7 @@ import type {
   TargetComparison,
 } from '../check.ts';
 import { CheckBase, keyComparisonOf } from '../check.ts';
-import type { AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
+import type { AppliedWriteTracker, WriteProposal } from '../shared/applied-writes.ts';
 
 const INFO = {
   id: 'target-completeness',
@@ -60,11 +60,11 @@ interface Skipped {
 }
 
 /** The changes that one changefeed must deliver to its target, and those that have arrived. */
-class Debt {
+class ExpectedChanges {
   /** By key, the timestamp of the version that a reader of the target finds: the newest, or in a database the one that was written last. */
   shown = new CopyOnWriteNumbers();
   /** The upstream changes that the checkpoint has not passed yet, in the order in which they took effect. */
-  owed: { readonly key: string; readonly ts: Ts }[] = [];
+  expected: { readonly key: string; readonly ts: Ts }[] = [];
   /** By key, the timestamps of the changes that have reached the target. Those that the checkpoint has passed are dropped. */
   there = new Map<string, readonly Ts[]>();
   /** By key, the newest version that an incremental scan sent. Older versions no longer have to be delivered. */
@@ -92,10 +92,10 @@ class Debt {
     this.tally = new KeyStatusTally(keys);
   }
 
-  clone(): Debt {
-    const copy = new Debt(this.sink, this.tablesOnly, this.keys);
+  clone(): ExpectedChanges {
+    const copy = new ExpectedChanges(this.sink, this.tablesOnly, this.keys);
     copy.shown = this.shown.clone();
-    copy.owed = this.owed.slice();
+    copy.expected = this.expected.slice();
     copy.there = new Map(this.there);
     copy.scanned = new Map(this.scanned);
     copy.overtaken = new Map(this.overtaken);
@@ -109,42 +109,45 @@ class Debt {
 }
 
 class TargetCompleteness extends CheckBase {
-  private debts = new Map<ChangefeedId, Debt>();
+  private expectedChanges = new Map<ChangefeedId, ExpectedChanges>();
   /**
    * By target, what a changefeed had not delivered when it was removed or pointed elsewhere. A successor that starts later skips those
    * changes.
    */
-  private left = new Map<string, Debt>();
+  private left = new Map<string, ExpectedChanges>();
   /** By request id, the changefeeds that subscribed with it. Each capture numbers its own requests. */
   private changefeeds = new Map<number, readonly ChangefeedId[]>();
   private readonly writes: AppliedWriteTracker;
-  private readonly owed: ReplicatedTables;
+  private readonly replicated: ReplicatedTables;
   private readonly keys: KeyIdTable;
-  private readonly choices: ForfeitedGuarantees;
+  private readonly forfeited: ForfeitedGuarantees;
   /** By key, the timestamp of its newest upstream version; negated if that version is a delete. */
   private newest = new CopyOnWriteNumbers();
   /** The rows that exist upstream, by table. */
   private readonly rows: KeyStatusTally<number>;
 
-  constructor({ keys, writes, choices, owed }: SharedCheckState) {
+  constructor({ keys, writes, forfeited, replicated }: SharedCheckState) {
     super(INFO, writes);
     this.keys = keys;
     this.writes = writes;
-    this.owed = owed;
-    this.choices = choices;
+    this.replicated = replicated;
+    this.forfeited = forfeited;
     this.rows = new KeyStatusTally(keys);
   }
 
   targets(): readonly TargetComparison[] {
-    return [...this.debts].map(([changefeed, debt]) => ({ changefeed, ...this.compare(changefeed, debt) }));
+    return [...this.expectedChanges].map(([changefeed, expected]) => ({
+      changefeed,
+      ...this.compare(changefeed, expected),
+    }));
   }
 
   /** Returns how far each changefeed's target is from upstream. Leaves out changefeeds that have not subscribed yet, whose range is unknown. */
   arrivals(): readonly TargetBacklog[] {
     return this.targets()
-      .filter(({ changefeed }) => this.debts.get(changefeed)?.range !== null)
+      .filter(({ changefeed }) => this.expectedChanges.get(changefeed)?.range !== null)
       .map(({ changefeed, missing, stale, extra }) => {
-        const overtaken = [...(this.debts.get(changefeed)?.overtaken.values() ?? [])];
+        const overtaken = [...(this.expectedChanges.get(changefeed)?.overtaken.values() ?? [])];
         return {
           changefeed,
           lacking: missing + stale + extra,
@@ -164,7 +167,7 @@ class TargetCompleteness extends CheckBase {
   }
 
   caveats(): readonly Caveat[] {
-    return [...this.debts].flatMap(([changefeed, { skipped }]): Caveat[] => {
+    return [...this.expectedChanges].flatMap(([changefeed, { skipped }]): Caveat[] => {
       if (skipped === null) return [];
       const { cause, changes, named: keys } = skipped;
       const count = skipped.keys.size;
@@ -195,13 +198,13 @@ class TargetCompleteness extends CheckBase {
           );
         return;
       case 'changefeed.overwritten': {
-        const debt = this.debts.get(event.changefeed);
-        if (debt === undefined) return;
-        debt.firstStartTs ??= debt.startTs;
-        debt.startTs = event.checkpoint;
-        debt.overwritten = true;
-        debt.scanned = new Map();
-        debt.overtaken.clear();
+        const expected = this.expectedChanges.get(event.changefeed);
+        if (expected === undefined) return;
+        expected.firstStartTs ??= expected.startTs;
+        expected.startTs = event.checkpoint;
+        expected.overwritten = true;
+        expected.scanned = new Map();
+        expected.overtaken.clear();
         return;
       }
       case 'cdc.subscribed':
@@ -225,20 +228,20 @@ class TargetCompleteness extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): TargetCompleteness {
-    const copy = new TargetCompleteness(basis);
+  clone(shared: SharedCheckState): TargetCompleteness {
+    const copy = new TargetCompleteness(shared);
     copy.evaluations = this.evaluations;
-    for (const [id, debt] of this.debts) copy.debts.set(id, debt.clone());
-    for (const [target, debt] of this.left) copy.left.set(target, debt.clone());
+    for (const [id, expected] of this.expectedChanges) copy.expectedChanges.set(id, expected.clone());
+    for (const [target, expected] of this.left) copy.left.set(target, expected.clone());
     copy.changefeeds = new Map(this.changefeeds);
     copy.newest = this.newest.clone();
     return copy;
   }
 
-  private compare(changefeed: ChangefeedId, debt: Debt): KeyComparison {
-    const { range, scanned, shown, tablesOnly, tally } = debt;
-    const startTs = debt.firstStartTs ?? debt.startTs;
-    tally.update([range?.startKey, range?.endKey, startTs, scanned, ...this.owed.inputs], (id) => {
+  private compare(changefeed: ChangefeedId, expected: ExpectedChanges): KeyComparison {
+    const { range, scanned, shown, tablesOnly, tally } = expected;
+    const startTs = expected.firstStartTs ?? expected.startTs;
+    tally.update([range?.startKey, range?.endKey, startTs, scanned, ...this.replicated.inputs], (id) => {
       const key = this.keys.keyOf(id);
       const newest = this.newest.get(id);
       const there = shown.get(id);
@@ -254,33 +257,37 @@ class TargetCompleteness extends CheckBase {
   }
 
   private holds(changefeed: ChangefeedId, subscribed: KeyRange, key: string, ts: number): boolean {
-    return this.owed.row(changefeed, key, ts) ?? rangeContains(subscribed, encodeRawKey(key));
+    return this.replicated.row(changefeed, key, ts) ?? rangeContains(subscribed, encodeRawKey(key));
   }
 
   private onCreated({ changefeed, sink }: EventOf<'changefeed.writes-to'>): void {
     // The same sink is traced again when another setting of the changefeed is updated.
-    if (this.debts.get(changefeed)?.sink === sink) return;
+    if (this.expectedChanges.get(changefeed)?.sink === sink) return;
     this.end(changefeed);
     const spec = parseSinkUri(sink);
     if (!spec.ok || spec.value.kind === 'tikv') return;
-    const debt = new Debt(sink, spec.value.kind !== 'blackhole' && !takesRawKeys(spec.value), this.keys);
-    this.debts.set(changefeed, debt);
+    const expected = new ExpectedChanges(
+      sink,
+      spec.value.kind !== 'blackhole' && !takesRawKeys(spec.value),
+      this.keys,
+    );
+    this.expectedChanges.set(changefeed, expected);
     const before = this.left.get(sinkTargetOf(sink));
     if (before === undefined || before.range === null) return;
     const { range } = before;
     this.left.delete(sinkTargetOf(sink));
-    debt.owed = before.owed.filter(
-      ({ key }) => rangeContains(range, encodeRawKey(key)) && (!debt.tablesOnly || isRowKey(key)),
+    expected.expected = before.expected.filter(
+      ({ key }) => rangeContains(range, encodeRawKey(key)) && (!expected.tablesOnly || isRowKey(key)),
     );
-    debt.there = before.there;
-    debt.shown = before.shown;
-    debt.firstStartTs = before.firstStartTs ?? before.startTs;
+    expected.there = before.there;
+    expected.shown = before.shown;
+    expected.firstStartTs = before.firstStartTs ?? before.startTs;
   }
 
   private end(changefeed: ChangefeedId): void {
-    const debt = this.debts.get(changefeed);
-    if (debt !== undefined) this.left.set(sinkTargetOf(debt.sink), debt);
-    this.debts.delete(changefeed);
+    const expected = this.expectedChanges.get(changefeed);
+    if (expected !== undefined) this.left.set(sinkTargetOf(expected.sink), expected);
+    this.expectedChanges.delete(changefeed);
   }
 
   /**
@@ -294,12 +301,13 @@ class TargetCompleteness extends CheckBase {
     endKey,
     checkpointTs,
   }: EventOf<'cdc.subscribed'>): void {
-    const debt = this.debts.get(changefeed);
-    if (debt === undefined) return;
+    const expected = this.expectedChanges.get(changefeed);
+    if (expected === undefined) return;
     this.changefeeds.set(requestId, [...new Set(this.changefeeds.get(requestId)).add(changefeed)]);
-    const { range, startTs } = debt;
-    debt.range = range === null ? { startKey, endKey } : coveringRange(range, { startKey, endKey });
-    if (startTs === null || (checkpointTs < startTs && !debt.overwritten)) debt.startTs = checkpointTs;
+    const { range, startTs } = expected;
+    expected.range = range === null ? { startKey, endKey } : coveringRange(range, { startKey, endKey });
+    if (startTs === null || (checkpointTs < startTs && !expected.overwritten))
+      expected.startTs = checkpointTs;
   }
 
   private onEffective({ cluster, key, ts, value }: WriteProposal): void {
@@ -307,16 +315,17 @@ class TargetCompleteness extends CheckBase {
     const id = this.keys.idOf(key);
     if (ts >= Math.abs(this.newest.get(id))) this.newest.set(id, value === null ? 0 - ts : ts);
     this.rows.touch(id);
-    for (const { tally } of this.debts.values()) tally.touch(id);
-    for (const debts of [this.debts, this.left])
-      for (const debt of debts.values()) if (!debt.tablesOnly || isRowKey(key)) debt.owed.push({ key, ts });
+    for (const { tally } of this.expectedChanges.values()) tally.touch(id);
+    for (const expectedChanges of [this.expectedChanges, this.left])
+      for (const expected of expectedChanges.values())
+        if (!expected.tablesOnly || isRowKey(key)) expected.expected.push({ key, ts });
   }
 
   private onScanned({ requestId, key, ts }: EventOf<'cdc.sent'>): void {
     for (const changefeed of this.changefeeds.get(requestId) ?? []) {
-      const debt = this.debts.get(changefeed);
-      if (ts > (debt?.scanned.get(key) ?? 0)) debt?.scanned.set(key, ts);
-      debt?.tally.touch(this.keys.idOf(key));
+      const expected = this.expectedChanges.get(changefeed);
+      if (ts > (expected?.scanned.get(key) ?? 0)) expected?.scanned.set(key, ts);
+      expected?.tally.touch(this.keys.idOf(key));
     }
   }
 
@@ -327,23 +336,27 @@ class TargetCompleteness extends CheckBase {
     tss: readonly Ts[],
     replaces: boolean,
   ): void {
-    const debt = this.debts.get(changefeed);
-    if (debt === undefined) return;
+    const expected = this.expectedChanges.get(changefeed);
+    if (expected === undefined) return;
     keys.forEach((key, i) => {
       const ts = tss[i];
       if (ts === undefined) return;
-      debt.there.set(key, [...(debt.there.get(key) ?? []), ts]);
-      debt.overtaken.delete(key);
+      expected.there.set(key, [...(expected.there.get(key) ?? []), ts]);
+      expected.overtaken.delete(key);
       const id = this.keys.idOf(key);
-      if (replaces || ts > debt.shown.get(id)) debt.shown.set(id, ts);
-      debt.tally.touch(id);
+      if (replaces || ts > expected.shown.get(id)) expected.shown.set(id, ts);
+      expected.tally.touch(id);
     });
   }
 
-  private countSkipped(changefeed: ChangefeedId, debt: Debt, due: Debt['owed']): void {
-    const { range, startTs, firstStartTs, there, skipped } = debt;
+  private countSkipped(
+    changefeed: ChangefeedId,
+    expected: ExpectedChanges,
+    due: ExpectedChanges['expected'],
+  ): void {
+    const { range, startTs, firstStartTs, there, skipped } = expected;
     if (range === null || startTs === null || firstStartTs === null) return;
-    const cause = this.choices.newest('skip', changefeed)?.cause;
+    const cause = this.forfeited.newest('skip', changefeed)?.cause;
     const lost = due.filter(
       ({ key, ts }) =>
         ts > firstStartTs &&
@@ -353,7 +366,7 @@ class TargetCompleteness extends CheckBase {
     );
     if (cause === undefined || lost.length === 0) return;
     const keys = new Set([...(skipped?.keys ?? []), ...lost.map(({ key }) => key)]);
-    debt.skipped = {
+    expected.skipped = {
       cause,
       changes: (skipped?.changes ?? 0) + lost.length,
       keys,
@@ -366,33 +379,34 @@ class TargetCompleteness extends CheckBase {
     record: TraceRecord,
     report: ReportViolation,
   ): void {
-    const debt = this.debts.get(changefeed);
-    if (debt === undefined) return;
-    const due = debt.owed.filter(({ key, ts }) => ts <= checkpoint && !this.writes.isLate(key, ts));
+    const expected = this.expectedChanges.get(changefeed);
+    if (expected === undefined) return;
+    const due = expected.expected.filter(({ key, ts }) => ts <= checkpoint && !this.writes.isLate(key, ts));
     if (due.length === 0) return;
-    debt.owed = debt.owed.filter(({ ts }) => ts > checkpoint);
-    this.countSkipped(changefeed, debt, due);
-    const lacking: Debt['owed'] = [];
+    expected.expected = expected.expected.filter(({ ts }) => ts > checkpoint);
+    this.countSkipped(changefeed, expected, due);
+    const lacking: ExpectedChanges['expected'] = [];
     for (const { key, ts } of due) {
-      const { range, startTs } = debt;
+      const { range, startTs } = expected;
       const mine =
         range !== null && startTs !== null && ts > startTs && this.holds(changefeed, range, key, ts);
       if (!mine) continue;
-      if (ts < (debt.scanned.get(key) ?? 0)) {
-        if (debt.shown.get(this.keys.idOf(key)) < ts && !debt.overtaken.has(key)) debt.overtaken.set(key, ts);
+      if (ts < (expected.scanned.get(key) ?? 0)) {
+        if (expected.shown.get(this.keys.idOf(key)) < ts && !expected.overtaken.has(key))
+          expected.overtaken.set(key, ts);
         continue;
       }
       this.evaluations++;
-      const there = debt.there.get(key) ?? [];
+      const there = expected.there.get(key) ?? [];
       if (!there.includes(ts)) lacking.push({ key, ts });
     }
     // Forget the delivered versions at or below the checkpoint: only later ones will be looked up again.
-    for (const [key, tss] of debt.there) {
+    for (const [key, tss] of expected.there) {
       const left = tss.filter((ts) => ts > checkpoint);
-      if (left.length === 0) debt.there.delete(key);
-      else if (left.length < tss.length) debt.there.set(key, left);
+      if (left.length === 0) expected.there.delete(key);
+      else if (left.length < tss.length) expected.there.set(key, left);
     }
-    for (const { cause, wrong } of this.choices.splitByCause(this.id, lacking)) {
+    for (const { cause, wrong } of this.forfeited.splitByCause(this.id, lacking)) {
       const [{ key, ts }] = wrong;
       const says = ['target-completeness.lacks', changefeed, checkpoint, key, ts, wrong.length - 1] as const;
       report(this.violation(record, 0, 0, says, cause));
@@ -402,5 +416,5 @@ class TargetCompleteness extends CheckBase {
 
 export const targetCompletenessCheck: CheckSpec = {
   ...INFO,
-  create: (basis) => new TargetCompleteness(basis),
+  create: (shared) => new TargetCompleteness(shared),
 };

@@ -1,10 +1,10 @@
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { EventOf } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { PeerColumn } from '../basis/region-state-table.ts';
+import type { PeerColumn } from '../shared/region-state-table.ts';
 
 const INFO = {
   id: 'commit-order',
@@ -45,34 +45,34 @@ class CommitOrder extends CheckBase {
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event } = record;
     const { region, store } = event;
-    const at = this.positions.get(region, store) ?? this.begin(region, store, 0, 0, 0);
+    const position = this.positions.get(region, store) ?? this.begin(region, store, 0, 0, 0);
     switch (event.kind) {
       case 'raft.committed':
         this.evaluations++;
-        if (event.index < at.committed) {
-          const says = ['commit-order.commit-fell', region, store, at.committed, event.index] as const;
+        if (event.index < position.committed) {
+          const says = ['commit-order.commit-fell', region, store, position.committed, event.index] as const;
           report(this.violation(record, region, store, says));
         }
-        at.committed = event.index;
-        if (at.leads) at.ledTo = event.index;
+        position.committed = event.index;
+        if (position.leads) position.ledTo = event.index;
         return;
       case 'raft.role-changed':
-        at.leads = event.role === 'leader';
+        position.leads = event.role === 'leader';
         return;
       case 'raft.persisted':
-        at.persisted = event.index;
+        position.persisted = event.index;
         return;
       case 'raft.applied': {
         const last = event.from + event.terms.length - 1;
         this.evaluations++;
-        const says = complaintAbout(event, last, at);
+        const says = complaintAbout(event, last, position);
         if (says !== null) report(this.violation(record, region, store, says));
-        at.applied = last;
+        position.applied = last;
         return;
       }
       case 'raft.snapshot-applied':
         // While the snapshot was being written to disk, later entries may have arrived and been committed.
-        this.begin(region, store, Math.max(at.committed, event.index), event.index, event.index);
+        this.begin(region, store, Math.max(position.committed, event.index), event.index, event.index);
         return;
       case 'raft.recovered':
         this.begin(region, store, event.commit, event.applied, event.last);
@@ -83,8 +83,8 @@ class CommitOrder extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): CommitOrder {
-    const copy = new CommitOrder(basis);
+  clone(shared: SharedCheckState): CommitOrder {
+    const copy = new CommitOrder(shared);
     copy.evaluations = this.evaluations;
     return copy;
   }
@@ -113,4 +113,4 @@ function complaintAbout(
     : null;
 }
 
-export const commitOrderCheck: CheckSpec = { ...INFO, create: (basis) => new CommitOrder(basis) };
+export const commitOrderCheck: CheckSpec = { ...INFO, create: (shared) => new CommitOrder(shared) };

@@ -1,11 +1,11 @@
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { PeerLogs } from '../basis/peer-log.ts';
-import type { PeerColumn, RegionColumn } from '../basis/region-state-table.ts';
-import type { SameTermRange, SameTermRanges } from '../basis/same-term-ranges.ts';
+import { PeerLogs } from '../shared/peer-log.ts';
+import type { PeerColumn, RegionColumn } from '../shared/region-state-table.ts';
+import type { SameTermRange, SameTermRanges } from '../shared/same-term-ranges.ts';
 
 const INFO = {
   id: 'leader-completeness',
@@ -94,8 +94,8 @@ class LeaderCompleteness extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): LeaderCompleteness {
-    const copy = new LeaderCompleteness(basis);
+  clone(shared: SharedCheckState): LeaderCompleteness {
+    const copy = new LeaderCompleteness(shared);
     copy.evaluations = this.evaluations;
     return copy;
   }
@@ -225,5 +225,5 @@ function extend(region: RegionState, { start, end, term }: SameTermRange, commit
 
 export const leaderCompletenessCheck: CheckSpec = {
   ...INFO,
-  create: (basis) => new LeaderCompleteness(basis),
+  create: (shared) => new LeaderCompleteness(shared),
 };

@@ -1,11 +1,11 @@
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { RegionColumn } from '../basis/region-state-table.ts';
-import { storeName } from '../basis/store-name.ts';
+import type { RegionColumn } from '../shared/region-state-table.ts';
+import { storeName } from '../shared/store-name.ts';
 
 const INFO = {
   id: 'leader-calm',
@@ -116,8 +116,8 @@ class LeaderCalm extends CheckBase {
     if (this.replaced.size > 0) this.onTime(record, report);
   }
 
-  clone(basis: SharedCheckState): LeaderCalm {
-    const copy = new LeaderCalm(basis);
+  clone(shared: SharedCheckState): LeaderCalm {
+    const copy = new LeaderCalm(shared);
     copy.evaluations = this.evaluations;
     copy.lonely = new Map(this.lonely);
     copy.replaced = new Map(this.replaced);
@@ -176,4 +176,4 @@ class LeaderCalm extends CheckBase {
   }
 }
 
-export const leaderStabilityCheck: CheckSpec = { ...INFO, create: (basis) => new LeaderCalm(basis) };
+export const leaderStabilityCheck: CheckSpec = { ...INFO, create: (shared) => new LeaderCalm(shared) };

@@ -1,9 +1,9 @@
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { RegionColumn } from '../basis/region-state-table.ts';
+import type { RegionColumn } from '../shared/region-state-table.ts';
 
 const INFO = {
   id: 'lease-disjoint',
@@ -67,8 +67,8 @@ class LeaseDisjoint extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): LeaseDisjoint {
-    const copy = new LeaseDisjoint(basis);
+  clone(shared: SharedCheckState): LeaseDisjoint {
+    const copy = new LeaseDisjoint(shared);
     copy.evaluations = this.evaluations;
     copy.merged = new Map(this.merged);
     return copy;
@@ -95,4 +95,4 @@ class LeaseDisjoint extends CheckBase {
 }
 
 /** Checks each lease read against what other stores have applied by then. */
-export const leaseDisjointCheck: CheckSpec = { ...INFO, create: (basis) => new LeaseDisjoint(basis) };
+export const leaseDisjointCheck: CheckSpec = { ...INFO, create: (shared) => new LeaseDisjoint(shared) };

@@ -1,12 +1,12 @@
 import type { RegionId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation, Violation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { CopyOnWriteTriples } from '../basis/copy-on-write.ts';
-import { PeerLogs } from '../basis/peer-log.ts';
-import type { RegionColumn } from '../basis/region-state-table.ts';
+import { CopyOnWriteTriples } from '../shared/copy-on-write.ts';
+import { PeerLogs } from '../shared/peer-log.ts';
+import type { RegionColumn } from '../shared/region-state-table.ts';
 
 const INFO = {
   id: 'log-matching',
@@ -84,8 +84,8 @@ class LogMatching extends CheckBase {
     this.gaps.delete(name);
   }
 
-  clone(basis: SharedCheckState): LogMatching {
-    const copy = new LogMatching(basis);
+  clone(shared: SharedCheckState): LogMatching {
+    const copy = new LogMatching(shared);
     copy.evaluations = this.evaluations;
     copy.gaps = new Map(this.gaps);
     return copy;
@@ -154,4 +154,4 @@ class LogMatching extends CheckBase {
   }
 }
 
-export const logMatchingCheck: CheckSpec = { ...INFO, create: (basis) => new LogMatching(basis) };
+export const logMatchingCheck: CheckSpec = { ...INFO, create: (shared) => new LogMatching(shared) };

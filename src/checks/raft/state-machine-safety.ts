@@ -1,11 +1,11 @@
 import type { RegionId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { CopyOnWriteTriples } from '../basis/copy-on-write.ts';
-import type { PeerColumn, RegionColumn } from '../basis/region-state-table.ts';
+import { CopyOnWriteTriples } from '../shared/copy-on-write.ts';
+import type { PeerColumn, RegionColumn } from '../shared/region-state-table.ts';
 
 const INFO = {
   id: 'state-machine-safety',
@@ -64,8 +64,8 @@ class StateMachineSafety extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): StateMachineSafety {
-    const copy = new StateMachineSafety(basis);
+  clone(shared: SharedCheckState): StateMachineSafety {
+    const copy = new StateMachineSafety(shared);
     copy.evaluations = this.evaluations;
     return copy;
   }
@@ -145,5 +145,5 @@ class StateMachineSafety extends CheckBase {
 
 export const stateMachineSafetyCheck: CheckSpec = {
   ...INFO,
-  create: (basis) => new StateMachineSafety(basis),
+  create: (shared) => new StateMachineSafety(shared),
 };

@@ -1,11 +1,11 @@
 import type { EventOf } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
-import { shortValue, shortValuePair } from '../basis/short-value.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
+import { shortValue, shortValuePair } from '../shared/short-value.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
-import type { KeyIdTable } from '../basis/key-table.ts';
+import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../shared/applied-writes.ts';
+import type { KeyIdTable } from '../shared/key-table.ts';
 
 const INFO = {
   id: 'cas-chain',
@@ -58,8 +58,8 @@ class CasChain extends CheckBase {
     else if (event.kind === 'client.failed') this.begun.delete(event.request);
   }
 
-  clone(basis: SharedCheckState): CasChain {
-    const copy = new CasChain(basis);
+  clone(shared: SharedCheckState): CasChain {
+    const copy = new CasChain(shared);
     copy.evaluations = this.evaluations;
     copy.begun = new Map(this.begun);
     copy.links = new Map(this.links);
@@ -100,4 +100,4 @@ class CasChain extends CheckBase {
   }
 }
 
-export const casChainCheck: CheckSpec = { ...INFO, create: (basis) => new CasChain(basis) };
+export const casChainCheck: CheckSpec = { ...INFO, create: (shared) => new CasChain(shared) };

@@ -5,12 +5,12 @@ import type { Caveat } from '../../model/verdict.ts';
 import { firstKeysSorted, formatFirstKeys } from '../../model/verdict.ts';
 import { isUndetermined } from '../../model/undetermined.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { shortValue, shortValuePair } from '../basis/short-value.ts';
+import { shortValue, shortValuePair } from '../shared/short-value.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { CopyOnWriteList } from '../basis/copy-on-write.ts';
-import type { KeyIdTable } from '../basis/key-table.ts';
-import { TtlVersions } from '../basis/ttl-versions.ts';
+import { CopyOnWriteList } from '../shared/copy-on-write.ts';
+import type { KeyIdTable } from '../shared/key-table.ts';
+import { TtlVersions } from '../shared/ttl-versions.ts';
 import type { RegisterOperation, RegisterAnswer, RegisterState } from './register.ts';
 import {
   ABSENT_VALUE,
@@ -62,7 +62,7 @@ class Linearizability extends CheckBase {
    * they cannot clash with request ids.
    */
   private ghosts = 0;
-  private mortal = new TtlVersions();
+  private ttlVersions = new TtlVersions();
   /**
    * The keys whose history became too complex to check for linearizability, and that have had operations answered since. `unjudged` counts
    * those answers.
@@ -79,7 +79,7 @@ class Linearizability extends CheckBase {
     const { event } = record;
     switch (event.kind) {
       case 'raw.proposed':
-        this.mortal.onProposed(event);
+        this.ttlVersions.onProposed(event);
         return;
       case 'raw.expired':
         this.onExpired(event);
@@ -126,7 +126,7 @@ class Linearizability extends CheckBase {
     copy.ghosts = this.ghosts;
     copy.givenUp = this.givenUp;
     copy.unjudged = this.unjudged;
-    copy.mortal = this.mortal.clone();
+    copy.ttlVersions = this.ttlVersions.clone();
     return copy;
   }
 
@@ -169,7 +169,7 @@ class Linearizability extends CheckBase {
    */
   private onExpired(event: EventOf<'raw.expired'>): void {
     if (event.cluster !== 'upstream') return;
-    const expiry = this.mortal.judge(event);
+    const expiry = this.ttlVersions.judge(event);
     if (expiry === null) return;
     const key = this.keys.idOf(event.key);
     const ghost: RegisterOperation = {

@@ -2,13 +2,13 @@ import { InFlightMap } from '../../base/in-flight.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { AckedVersion } from '../basis/acked-versions.ts';
-import { AckedVersions } from '../basis/acked-versions.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
-import { shortValue } from '../basis/short-value.ts';
+import type { AckedVersion } from '../shared/acked-versions.ts';
+import { AckedVersions } from '../shared/acked-versions.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
+import { shortValue } from '../shared/short-value.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { TtlVersions } from '../basis/ttl-versions.ts';
+import { TtlVersions } from '../shared/ttl-versions.ts';
 
 const INFO = {
   id: 'read-your-writes',
@@ -29,26 +29,26 @@ interface Read {
 }
 
 class ReadYourWrites extends CheckBase {
-  private readonly basis: SharedCheckState;
-  private mortal = new TtlVersions();
+  private readonly shared: SharedCheckState;
+  private ttlVersions = new TtlVersions();
   private reads = new InFlightMap<number, Read>();
   /** Per key: the request ids of the reads in flight. */
   private readsOf = new InFlightMap<number, readonly number[]>();
 
-  constructor(basis: SharedCheckState) {
-    super(INFO, basis.writes);
-    this.basis = basis;
+  constructor(shared: SharedCheckState) {
+    super(INFO, shared.writes);
+    this.shared = shared;
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
-    this.basis.acked.observe(record, this.basis, (key, version) => this.tookEffect(key, version));
+    this.shared.acked.observe(record, this.shared, (key, version) => this.tookEffect(key, version));
     const event = record.event;
     switch (event.kind) {
       case 'raw.proposed':
-        this.mortal.onProposed(event);
+        this.ttlVersions.onProposed(event);
         return;
       case 'raw.expired':
-        if (event.cluster === 'upstream') this.mortal.judge(event);
+        if (event.cluster === 'upstream') this.ttlVersions.judge(event);
         return;
       case 'client.invoked':
         if (event.op === 'get') this.onReadBegan(event);
@@ -63,10 +63,10 @@ class ReadYourWrites extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): ReadYourWrites {
-    const copy = new ReadYourWrites(basis);
+  clone(shared: SharedCheckState): ReadYourWrites {
+    const copy = new ReadYourWrites(shared);
     copy.evaluations = this.evaluations;
-    copy.mortal = this.mortal.clone();
+    copy.ttlVersions = this.ttlVersions.clone();
     copy.reads = new InFlightMap(this.reads);
     copy.readsOf = new InFlightMap(this.readsOf);
     return copy;
@@ -82,11 +82,11 @@ class ReadYourWrites extends CheckBase {
   }
 
   private onReadBegan(event: EventOf<'client.invoked'>): void {
-    const key = this.basis.keys.idOf(event.key);
+    const key = this.shared.keys.idOf(event.key);
     this.reads.set(event.request, {
       key,
-      floor: this.basis.acked.floorOf(key),
-      newer: this.basis.acked.newerOf(key),
+      floor: this.shared.acked.floorOf(key),
+      newer: this.shared.acked.newerOf(key),
     });
     this.readsOf.set(key, [...(this.readsOf.get(key) ?? []), event.request]);
   }
@@ -98,7 +98,8 @@ class ReadYourWrites extends CheckBase {
     this.evaluations++;
     if (event.value === read.floor.value) return;
     // An empty answer is right if the version that the read found has expired and is not older than the acknowledged one.
-    if (event.value === null && event.ts >= read.floor.ts && this.mortal.isGone(event.key, event.ts)) return;
+    if (event.value === null && event.ts >= read.floor.ts && this.ttlVersions.isGone(event.key, event.ts))
+      return;
     if (read.newer.some((version) => version.value === event.value)) return;
     const { ts, value } = read.floor;
     const what = [event.key, event.client, shortValue(event.value, value)] as const;
@@ -119,4 +120,4 @@ class ReadYourWrites extends CheckBase {
   }
 }
 
-export const readYourWritesCheck: CheckSpec = { ...INFO, create: (basis) => new ReadYourWrites(basis) };
+export const readYourWritesCheck: CheckSpec = { ...INFO, create: (shared) => new ReadYourWrites(shared) };

@@ -83,9 +83,9 @@ export function beginOperation(register: RegisterState, operation: RegisterOpera
  * outage a client makes dozens, and there would be too many orders of them to track.
  */
 export function addLostWriteAttempt(register: RegisterState, attempt: RegisterOperation): RegisterState {
-  const at = register.open.findIndex(({ id }) => id === attempt.id);
-  if (at < 0) return beginOperation(register, attempt);
-  return { ...register, open: register.open.with(at, { ...attempt, repeats: true }) };
+  const index = register.open.findIndex(({ id }) => id === attempt.id);
+  if (index < 0) return beginOperation(register, attempt);
+  return { ...register, open: register.open.with(index, { ...attempt, repeats: true }) };
 }
 
 /**

@@ -51,8 +51,8 @@ describe('a scan', () => {
   });
 
   it('may leave out what outlives its time', () => {
-    const mortal = new Trace().put(1, 'a', '1', 50, { expireS: 5 });
-    expect(runCheck(scanSeesWritesCheck, mortal.scan().found('')).words).toEqual([]);
+    const expiring = new Trace().put(1, 'a', '1', 50, { expireS: 5 });
+    expect(runCheck(scanSeesWritesCheck, expiring.scan().found('')).words).toEqual([]);
   });
 
   it.each([

@@ -3,12 +3,12 @@ import { rangeContains } from '../../model/region.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { AckedVersions } from '../basis/acked-versions.ts';
-import type { AckedVersion } from '../basis/acked-versions.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import { AckedVersions } from '../shared/acked-versions.ts';
+import type { AckedVersion } from '../shared/acked-versions.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { TtlVersions } from '../basis/ttl-versions.ts';
+import { TtlVersions } from '../shared/ttl-versions.ts';
 
 const INFO = {
   id: 'scan-sees-writes',
@@ -37,26 +37,26 @@ interface Scan {
 }
 
 class ScanSeesWrites extends CheckBase {
-  private readonly basis: SharedCheckState;
-  private mortal = new TtlVersions();
+  private readonly shared: SharedCheckState;
+  private ttlVersions = new TtlVersions();
   private scans = new Map<number, Scan>();
 
-  constructor(basis: SharedCheckState) {
-    super(INFO, basis.writes);
-    this.basis = basis;
+  constructor(shared: SharedCheckState) {
+    super(INFO, shared.writes);
+    this.shared = shared;
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
-    this.basis.acked.observe(record, this.basis, (key, version) => this.tookEffect(key, version));
+    this.shared.acked.observe(record, this.shared, (key, version) => this.tookEffect(key, version));
     const { event } = record;
     switch (event.kind) {
       case 'raw.proposed':
-        this.mortal.onProposed(event);
+        this.ttlVersions.onProposed(event);
         return;
       case 'client.scan-began': {
         const to = event.to === '' ? RAW_KEYS_END : encodeRawKey(event.to);
         const range = { startKey: encodeRawKey(event.from), endKey: to };
-        const before = this.basis.acked.clone();
+        const before = this.shared.acked.clone();
         this.scans.set(event.request, { asked: event, range, before, since: new Map() });
         return;
       }
@@ -72,10 +72,10 @@ class ScanSeesWrites extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): ScanSeesWrites {
-    const copy = new ScanSeesWrites(basis);
+  clone(shared: SharedCheckState): ScanSeesWrites {
+    const copy = new ScanSeesWrites(shared);
     copy.evaluations = this.evaluations;
-    copy.mortal = this.mortal.clone();
+    copy.ttlVersions = this.ttlVersions.clone();
     copy.scans = new Map(this.scans);
     return copy;
   }
@@ -124,7 +124,7 @@ class ScanSeesWrites extends CheckBase {
    * any value during the scan.
    */
   private neverHeld(scan: Scan, key: string, value: string | undefined): boolean {
-    const held = this.heldBy(scan, this.basis.keys.idOf(key));
+    const held = this.heldBy(scan, this.shared.keys.idOf(key));
     return !held.some((version) => (value === undefined ? version.value !== null : version.value === value));
   }
 
@@ -135,15 +135,15 @@ class ScanSeesWrites extends CheckBase {
     const last = found.length < asked.limit ? undefined : found.at(-1);
     const end = last === undefined ? null : encodeRawKey(last);
     let missing: string | null = null;
-    for (let id = 0; id < this.basis.keys.size; id++) {
-      const key = this.basis.keys.keyOf(id);
+    for (let id = 0; id < this.shared.keys.size; id++) {
+      const key = this.shared.keys.keyOf(id);
       if (returned.has(key)) continue;
       const encoded = encodeRawKey(key);
       if (!rangeContains(range, encoded)) continue;
       if (end !== null && (asked.reverse ? encoded < end : encoded > end)) continue;
       const held = this.heldBy(scan, id);
       // A key that may have expired, or was absent at some moment of the scan, may be left out.
-      if (held.some(({ ts, value }) => value === null || this.mortal.find(key, ts) !== null)) continue;
+      if (held.some(({ ts, value }) => value === null || this.ttlVersions.find(key, ts) !== null)) continue;
       if (missing === null || key < missing) missing = key;
     }
     return missing === null ? null : ['scan-sees-writes.left-out', client, missing];
@@ -156,4 +156,4 @@ class ScanSeesWrites extends CheckBase {
   }
 }
 
-export const scanSeesWritesCheck: CheckSpec = { ...INFO, create: (basis) => new ScanSeesWrites(basis) };
+export const scanSeesWritesCheck: CheckSpec = { ...INFO, create: (shared) => new ScanSeesWrites(shared) };

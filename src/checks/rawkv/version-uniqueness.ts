@@ -1,10 +1,10 @@
 import { hash32 } from '../../base/hash.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { CopyOnWriteList } from '../basis/copy-on-write.ts';
-import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
-import type { KeyIdTable } from '../basis/key-table.ts';
+import { CopyOnWriteList } from '../shared/copy-on-write.ts';
+import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../shared/applied-writes.ts';
+import type { KeyIdTable } from '../shared/key-table.ts';
 
 const INFO = {
   id: 'version-uniqueness',
@@ -44,8 +44,8 @@ class VersionUniqueness extends CheckBase {
     });
   }
 
-  clone(basis: SharedCheckState): VersionUniqueness {
-    const copy = new VersionUniqueness(basis);
+  clone(shared: SharedCheckState): VersionUniqueness {
+    const copy = new VersionUniqueness(shared);
     copy.evaluations = this.evaluations;
     copy.versions = this.versions.clone();
     return copy;
@@ -80,4 +80,7 @@ function placeOf(versions: Versions, ts: number): number {
   return -1;
 }
 
-export const versionUniquenessCheck: CheckSpec = { ...INFO, create: (basis) => new VersionUniqueness(basis) };
+export const versionUniquenessCheck: CheckSpec = {
+  ...INFO,
+  create: (shared) => new VersionUniqueness(shared),
+};

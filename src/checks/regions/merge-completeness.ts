@@ -1,10 +1,10 @@
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { PeerColumn } from '../basis/region-state-table.ts';
+import type { PeerColumn } from '../shared/region-state-table.ts';
 
 const INFO = {
   id: 'merge-completeness',
@@ -86,8 +86,8 @@ class MergeCompleteness extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): MergeCompleteness {
-    const copy = new MergeCompleteness(basis);
+  clone(shared: SharedCheckState): MergeCompleteness {
+    const copy = new MergeCompleteness(shared);
     copy.evaluations = this.evaluations;
     copy.prepared = new Map(this.prepared);
     copy.late = new Map(this.late);
@@ -140,4 +140,7 @@ class MergeCompleteness extends CheckBase {
   }
 }
 
-export const mergeCompletenessCheck: CheckSpec = { ...INFO, create: (basis) => new MergeCompleteness(basis) };
+export const mergeCompletenessCheck: CheckSpec = {
+  ...INFO,
+  create: (shared) => new MergeCompleteness(shared),
+};

@@ -13,8 +13,8 @@ function twoRegions(): TraceBuilder {
 
 /** Store `store` applies the split of Region 1 at g; Region 3 is the left half. */
 function split(trace: TraceBuilder, store: number): TraceBuilder {
-  return trace.atOnce((at) => {
-    at.region(1, store, 'split', ['g', 'm'], 2, { index: 9 }).region(3, store, 'split-new', ['', 'g'], 2);
+  return trace.atOnce((step) => {
+    step.region(1, store, 'split', ['g', 'm'], 2, { index: 9 }).region(3, store, 'split-new', ['', 'g'], 2);
   });
 }
 
@@ -47,8 +47,8 @@ describe('range partition', () => {
   });
 
   it('takes the records of one item together, in either order', () => {
-    const trace = twoRegions().atOnce((at) => {
-      at.region(3, 1, 'split-new', ['', 'g'], 2).region(1, 1, 'split', ['g', 'm'], 2);
+    const trace = twoRegions().atOnce((step) => {
+      step.region(3, 1, 'split-new', ['', 'g'], 2).region(1, 1, 'split', ['g', 'm'], 2);
     });
     expect(runCheck(rangePartitionCheck, trace).words).toEqual([]);
   });
@@ -62,8 +62,8 @@ describe('range partition', () => {
   });
 
   it('reports a child that takes more than the parent gave', () => {
-    const trace = twoRegions().atOnce((at) => {
-      at.region(1, 1, 'split', ['g', 'm'], 2).region(3, 1, 'split-new', ['', 'h'], 2);
+    const trace = twoRegions().atOnce((step) => {
+      step.region(1, 1, 'split', ['g', 'm'], 2).region(3, 1, 'split-new', ['', 'h'], 2);
     });
     expect(runCheck(rangePartitionCheck, trace).words).toEqual([
       'Region 3 [−∞, h) and Region 1 [g, m) of the upstream cluster overlap',
@@ -73,8 +73,8 @@ describe('range partition', () => {
   });
 
   it('reports two stores that give one epoch different ranges', () => {
-    const trace = split(twoRegions(), 1).atOnce((at) => {
-      at.region(1, 2, 'split', ['f', 'm'], 2).region(3, 2, 'split-new', ['', 'f'], 2);
+    const trace = split(twoRegions(), 1).atOnce((step) => {
+      step.region(1, 2, 'split', ['f', 'm'], 2).region(3, 2, 'split-new', ['', 'f'], 2);
     });
     expect(runCheck(rangePartitionCheck, trace).words).toEqual([
       'Region 1 at version 2 is [f, m) on store 2, but [g, m) on store 1',
@@ -83,8 +83,8 @@ describe('range partition', () => {
   });
 
   const merge = (trace: TraceBuilder, store: number) =>
-    trace.atOnce((at) => {
-      at.region(2, store, 'commit-merge', ['', ''], 3, { index: 11 }).add({
+    trace.atOnce((step) => {
+      step.region(2, store, 'commit-merge', ['', ''], 3, { index: 11 }).add({
         kind: 'region.merge-committed',
         region: 2,
         store,

@@ -45,7 +45,7 @@ interface Authority extends KeyRange {
 /** A Region as one store knows it. A merge's source that waits to be absorbed (`merging`) is not checked for overlaps. */
 interface LocalRegion extends KeyRange {
   readonly merging: boolean;
-  readonly told: Authority;
+  readonly authority: Authority;
 }
 
 interface Touched {
@@ -68,7 +68,7 @@ class RangePartition extends CheckBase {
   /** The last trace record with a Region change that is not checked yet; null if all changes are checked. */
   private pending: TraceRecord | null = null;
   /** The gaps and overlaps that each cluster has at present, so that each is reported only once. */
-  private standing: Record<ClusterName, ReadonlySet<string>> = { upstream: new Set(), recovery: new Set() };
+  private open: Record<ClusterName, ReadonlySet<string>> = { upstream: new Set(), recovery: new Set() };
 
   /** The stores that an unsafe recovery declared lost. Until the recovery has finished, upstream may have gaps and overlaps. */
   private failed: readonly StoreId[] = [];
@@ -128,7 +128,7 @@ class RangePartition extends CheckBase {
     copy.failed = this.failed;
     copy.recovering = this.recovering;
     copy.pending = this.pending;
-    copy.standing = { ...this.standing };
+    copy.open = { ...this.open };
     return copy;
   }
 
@@ -145,8 +145,8 @@ class RangePartition extends CheckBase {
     const merging =
       event.reason === 'prepare-merge' || (event.reason === 'conf-change' && before?.merging === true);
     const { region: id, cluster, startKey, endKey, version, confVer } = event;
-    const told = { id, cluster, startKey, endKey, version, confVer, store: event.store, merged: false };
-    locals.set(id, { startKey, endKey, merging, told });
+    const authority = { id, cluster, startKey, endKey, version, confVer, store: event.store, merged: false };
+    locals.set(id, { startKey, endKey, merging, authority });
     if (
       before === undefined ||
       before.startKey !== event.startKey ||
@@ -158,7 +158,7 @@ class RangePartition extends CheckBase {
     const known = this.regions.get(event.region);
     const order = known === undefined ? 1 : compareEpochs(event, known);
     if (order > 0) {
-      this.regions.set(event.region, told);
+      this.regions.set(event.region, authority);
       if (known?.startKey !== event.startKey || known.endKey !== event.endKey || known.merged) {
         this.changed[event.cluster] = true;
       }
@@ -183,7 +183,7 @@ class RangePartition extends CheckBase {
     if (this.recovering) return;
     const survivors = [...this.local]
       .flatMap(([store, locals]) => (this.failed.includes(store) ? [] : [...locals.values()]))
-      .map(({ told }) => told)
+      .map(({ authority }) => authority)
       .filter(({ cluster }) => cluster === 'upstream')
       .sort((a, b) => compareEpochs(b, a));
     for (const [id, { cluster }] of this.regions) if (cluster === 'upstream') this.regions.delete(id);
@@ -255,13 +255,13 @@ class RangePartition extends CheckBase {
     if (regions.length === 0) return;
     regions.sort((a, b) => compareStrings(a.startKey, b.startKey) || a.id - b.id);
     this.evaluations++;
-    const standing = new Set<string>();
+    const open = new Set<string>();
     for (const { says, region, store } of gapsAndOverlaps(cluster, regions)) {
       const name = says.join(' ');
-      standing.add(name);
-      if (!this.standing[cluster].has(name)) report(this.violation(record, region, store, says));
+      open.add(name);
+      if (!this.open[cluster].has(name)) report(this.violation(record, region, store, says));
     }
-    this.standing[cluster] = standing;
+    this.open[cluster] = open;
   }
 
   private judgeStore(store: StoreId, id: RegionId, record: TraceRecord, report: ReportViolation): void {

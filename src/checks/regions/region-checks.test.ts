@@ -4,7 +4,7 @@ import type { RaftRole } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { commitOrderCheck } from '../raft/commit-order.ts';
 import { epochArithmeticCheck } from './epoch-arithmetic.ts';
-import { SharedCheckState } from '../basis/shared-state.ts';
+import { SharedCheckState } from '../shared/shared-state.ts';
 import { leaderStabilityCheck } from '../raft/leader-stability.ts';
 import { mergeCompletenessCheck } from './merge-completeness.ts';
 import { mergeRollbackCheck } from './merge-rollback.ts';

@@ -2,10 +2,10 @@ import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { RegionColumn } from '../basis/region-state-table.ts';
+import type { RegionColumn } from '../shared/region-state-table.ts';
 
 const INFO = {
   id: 'store-id',
@@ -41,9 +41,9 @@ class StoreIdCheck extends CheckBase {
   private unheardAt = new Map<ProcessId, SimTime>();
   private faults = 0;
 
-  constructor(basis: SharedCheckState) {
+  constructor(shared: SharedCheckState) {
     super(INFO);
-    this.leaders = basis.rows.byRegion(`${INFO.id} leaders`);
+    this.leaders = shared.rows.byRegion(`${INFO.id} leaders`);
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
@@ -76,8 +76,8 @@ class StoreIdCheck extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): StoreIdCheck {
-    const copy = new StoreIdCheck(basis);
+  clone(shared: SharedCheckState): StoreIdCheck {
+    const copy = new StoreIdCheck(shared);
     copy.evaluations = this.evaluations;
     copy.streaks = new Map(this.streaks);
     copy.unheardAt = new Map(this.unheardAt);
@@ -117,4 +117,4 @@ class StoreIdCheck extends CheckBase {
   }
 }
 
-export const staleStoreIdCheck: CheckSpec = { ...INFO, create: (basis) => new StoreIdCheck(basis) };
+export const staleStoreIdCheck: CheckSpec = { ...INFO, create: (shared) => new StoreIdCheck(shared) };

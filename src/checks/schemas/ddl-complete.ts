@@ -2,7 +2,7 @@ import { ddlVerbAndTable } from '../../model/catalogue.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Caveat } from '../../model/verdict.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { TargetBacklog, CheckInfo, CheckSpec, ReportViolation } from '../check.ts';
 import { MissedDdlJobs } from './missed-jobs.ts';
 import {
@@ -25,7 +25,7 @@ const INFO = {
 } as const satisfies CheckInfo;
 
 class DdlComplete extends SchemaCheck {
-  private missed = new MissedDdlJobs(this.basis);
+  private missed = new MissedDdlJobs(this.shared);
 
   override observe(record: TraceRecord, report: ReportViolation): void {
     super.observe(record, report);
@@ -46,7 +46,11 @@ class DdlComplete extends SchemaCheck {
       raiseHighWaterMark(changefeed, `building ${event.version}`, 1);
     if (event.kind !== 'changefeed.persisted') return;
     for (const job of this.catalogue.jobs) {
-      if (job.ts <= changefeed.startTs || job.ts >= event.checkpoint || !this.owed.job(changefeed.id, job))
+      if (
+        job.ts <= changefeed.startTs ||
+        job.ts >= event.checkpoint ||
+        !this.replicated.job(changefeed.id, job)
+      )
         continue;
       this.evaluations++;
       if (changefeed.marks.has(`judged ${job.version}`) || changefeed.marks.has(`building ${job.version}`))
@@ -73,11 +77,11 @@ class DdlComplete extends SchemaCheck {
     return [...this.missed.caveats(this.id), ...building];
   }
 
-  clone(basis: SharedCheckState): DdlComplete {
-    const copy = this.copyInto(new DdlComplete(INFO, basis));
-    copy.missed = this.missed.clone(basis);
+  clone(shared: SharedCheckState): DdlComplete {
+    const copy = this.copyInto(new DdlComplete(INFO, shared));
+    copy.missed = this.missed.clone(shared);
     return copy;
   }
 }
 
-export const ddlCompleteCheck: CheckSpec = { ...INFO, create: (basis) => new DdlComplete(INFO, basis) };
+export const ddlCompleteCheck: CheckSpec = { ...INFO, create: (shared) => new DdlComplete(INFO, shared) };

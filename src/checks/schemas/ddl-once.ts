@@ -2,7 +2,7 @@ import { ddlVerbAndTable } from '../../model/catalogue.ts';
 import { tableOfKey } from '../../model/record-key.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec } from '../check.ts';
 import {
   CHANGEFEED_EVENT_KINDS,
@@ -55,9 +55,9 @@ class DdlOnce extends SchemaCheck {
       say(['ddl-once.again', changefeed.id, ...ddlVerbAndTable(job), job.ts, event.process, newest]);
   }
 
-  clone(basis: SharedCheckState): DdlOnce {
-    return this.copyInto(new DdlOnce(INFO, basis));
+  clone(shared: SharedCheckState): DdlOnce {
+    return this.copyInto(new DdlOnce(INFO, shared));
   }
 }
 
-export const ddlOnceCheck: CheckSpec = { ...INFO, create: (basis) => new DdlOnce(INFO, basis) };
+export const ddlOnceCheck: CheckSpec = { ...INFO, create: (shared) => new DdlOnce(INFO, shared) };

@@ -2,7 +2,7 @@ import { ddlVerbAndTable } from '../../model/catalogue.ts';
 import { tableOfKey } from '../../model/record-key.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec } from '../check.ts';
 import {
   CHANGEFEED_EVENT_KINDS,
@@ -44,7 +44,7 @@ class DdlOrder extends SchemaCheck {
       if (
         job.ts <= changefeed.startTs ||
         !tableIdsOfJob(job).includes(table) ||
-        !this.owed.job(changefeed.id, job)
+        !this.replicated.job(changefeed.id, job)
       )
         continue;
       this.evaluations++;
@@ -62,9 +62,9 @@ class DdlOrder extends SchemaCheck {
     }
   }
 
-  clone(basis: SharedCheckState): DdlOrder {
-    return this.copyInto(new DdlOrder(INFO, basis));
+  clone(shared: SharedCheckState): DdlOrder {
+    return this.copyInto(new DdlOrder(INFO, shared));
   }
 }
 
-export const ddlOrderCheck: CheckSpec = { ...INFO, create: (basis) => new DdlOrder(INFO, basis) };
+export const ddlOrderCheck: CheckSpec = { ...INFO, create: (shared) => new DdlOrder(INFO, shared) };

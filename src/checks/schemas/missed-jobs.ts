@@ -6,9 +6,9 @@ import type { Table } from '../../model/table-row.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import { formatFirstKeys } from '../../model/verdict.ts';
 import type { CausingCommand, Caveat } from '../../model/verdict.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { TargetBacklog } from '../check.ts';
-import { sinkTargetOf } from '../basis/forfeited-guarantees.ts';
+import { sinkTargetOf } from '../shared/forfeited-guarantees.ts';
 
 /** The id, columns and indexes of each table, by table name. */
 type Tables = ReadonlyMap<string, readonly string[]>;
@@ -43,7 +43,7 @@ interface Target {
  */
 export class MissedDdlJobs {
   constructor(
-    private readonly basis: SharedCheckState,
+    private readonly shared: SharedCheckState,
     private writers: ReadonlyMap<ChangefeedId, Writer> = new Map(),
     private targets: ReadonlyMap<string, Target> = new Map(),
   ) {}
@@ -95,12 +95,12 @@ export class MissedDdlJobs {
     });
   }
 
-  clone(basis: SharedCheckState): MissedDdlJobs {
-    return new MissedDdlJobs(basis, this.writers, this.targets);
+  clone(shared: SharedCheckState): MissedDdlJobs {
+    return new MissedDdlJobs(shared, this.writers, this.targets);
   }
 
   private get catalogue(): Catalogue {
-    return this.basis.writes.catalogue;
+    return this.shared.writes.catalogue;
   }
 
   private onGot({ target: name }: Writer, version: number): void {
@@ -115,7 +115,7 @@ export class MissedDdlJobs {
   }
 
   private onCheckpoint(id: ChangefeedId, name: string, checkpoint: number): void {
-    const { choices } = this.basis;
+    const { forfeited } = this.shared;
     const target: Target = this.targets.get(name) ?? {
       baseTs: checkpoint,
       got: new Set(),
@@ -132,9 +132,9 @@ export class MissedDdlJobs {
     );
     if (passed.length === 0 && this.targets.has(name)) return;
     const cause =
-      choices.newest('skip', id)?.cause ??
-      choices.command('updateChangefeed', id) ??
-      choices.command('createChangefeed', id);
+      forfeited.newest('skip', id)?.cause ??
+      forfeited.command('updateChangefeed', id) ??
+      forfeited.command('createChangefeed', id);
     const missed = new Map([
       ...target.missed,
       ...passed.map(({ version }) => [version, { changefeed: id, cause }] as const),
@@ -147,10 +147,11 @@ export class MissedDdlJobs {
    * the table. A table that is new to the destination starts with its current schema.
    */
   private isNeeded(id: ChangefeedId, job: CommittedDdlJob, { baseTs }: Target): boolean {
-    const { owed } = this.basis;
+    const { replicated } = this.shared;
     const { after } = job;
     return (
-      owed.job(id, job) || (after !== null && [baseTs + 1, Infinity].every((ts) => owed.table(id, after, ts)))
+      replicated.job(id, job) ||
+      (after !== null && [baseTs + 1, Infinity].every((ts) => replicated.table(id, after, ts)))
     );
   }
 
@@ -158,7 +159,9 @@ export class MissedDdlJobs {
   private isOnItsWay(target: string, job: CommittedDdlJob): boolean {
     return [...this.writers].some(
       ([id, writer]) =>
-        writer.target === target && job.ts > (writer.fromTs ?? Infinity) && this.basis.owed.job(id, job),
+        writer.target === target &&
+        job.ts > (writer.fromTs ?? Infinity) &&
+        this.shared.replicated.job(id, job),
     );
   }
 }

@@ -3,10 +3,10 @@ import type { ChangefeedId } from '../../model/ids.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import { CheckBase } from '../check.ts';
 import type { CheckInfo, ReportViolation } from '../check.ts';
-import type { ReplicatedTables } from '../basis/replicated-tables.ts';
+import type { ReplicatedTables } from '../shared/replicated-tables.ts';
 
 /** The kinds of event that every check of schema changes reads. */
 export const CHANGEFEED_EVENT_KINDS = [
@@ -38,17 +38,17 @@ export abstract class SchemaCheck extends CheckBase {
 
   constructor(
     info: CheckInfo,
-    protected readonly basis: SharedCheckState,
+    protected readonly shared: SharedCheckState,
   ) {
-    super(info, basis.writes);
+    super(info, shared.writes);
   }
 
   protected get catalogue(): Catalogue {
-    return this.basis.writes.catalogue;
+    return this.shared.writes.catalogue;
   }
 
-  protected get owed(): ReplicatedTables {
-    return this.basis.owed;
+  protected get replicated(): ReplicatedTables {
+    return this.shared.replicated;
   }
 
   protected abstract judge(
@@ -58,7 +58,7 @@ export abstract class SchemaCheck extends CheckBase {
   ): void;
 
   observe(record: TraceRecord, report: ReportViolation): void {
-    this.basis.writes.tookEffect(record);
+    this.shared.writes.tookEffect(record);
     const { event } = record;
     if (!('changefeed' in event)) return;
     const id = event.changefeed;

@@ -3,10 +3,10 @@ import type { CommittedDdlJob } from '../../model/catalogue.ts';
 import { tableOfKey } from '../../model/record-key.ts';
 import { formatFirstKeys } from '../../model/verdict.ts';
 import type { Caveat } from '../../model/verdict.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
-import type { CopyOnWriteNumbers } from '../basis/copy-on-write.ts';
-import type { WriteProposal } from '../basis/applied-writes.ts';
-import type { KeyStatusTally } from '../basis/key-tally.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
+import type { CopyOnWriteNumbers } from '../shared/copy-on-write.ts';
+import type { WriteProposal } from '../shared/applied-writes.ts';
+import type { KeyStatusTally } from '../shared/key-tally.ts';
 import { raiseHighWaterMark } from './schema-check.ts';
 import type { WatchedChangefeed } from './schema-check.ts';
 
@@ -19,10 +19,10 @@ import type { WatchedChangefeed } from './schema-check.ts';
 export function countWriteToExcludedTable(
   changefeed: WatchedChangefeed,
   { key, ts }: WriteProposal,
-  basis: SharedCheckState,
+  shared: SharedCheckState,
 ): void {
-  if (basis.owed.row(changefeed.id, key, ts) !== false || basis.writes.isLate(key, ts)) return;
-  const job = lostAt(changefeed, tableOfKey(key), ts, basis);
+  if (shared.replicated.row(changefeed.id, key, ts) !== false || shared.writes.isLate(key, ts)) return;
+  const job = lostAt(changefeed, tableOfKey(key), ts, shared);
   if (job === null) return;
   const name = `lost ${job.version}`;
   raiseHighWaterMark(changefeed, name, (changefeed.marks.get(name) ?? 0) + 1);
@@ -35,13 +35,13 @@ export function countWriteToExcludedTable(
 export function tableLeftChangefeedCaveats(
   changefeed: WatchedChangefeed,
   check: string,
-  basis: SharedCheckState,
+  shared: SharedCheckState,
 ): readonly Caveat[] {
   const { id, marks } = changefeed;
-  return basis.writes.catalogue.jobs.flatMap((job): Caveat[] => {
+  return shared.writes.catalogue.jobs.flatMap((job): Caveat[] => {
     const size = marks.get(`lost ${job.version}`) ?? 0;
     const isRename = job.op === 'renameTable';
-    if (!loses(changefeed, job, basis) || (isRename && size === 0)) return [];
+    if (!loses(changefeed, job, shared) || (isRename && size === 0)) return [];
     const [, table] = ddlVerbAndTable(job);
     return [
       {
@@ -62,17 +62,17 @@ export function tableLeftChangefeedCaveats(
 export function nameConflictCaveats(
   changefeed: WatchedChangefeed,
   check: string,
-  basis: SharedCheckState,
+  shared: SharedCheckState,
 ): readonly Caveat[] {
   const { id, marks } = changefeed;
-  const renames = basis.writes.catalogue.jobs.filter(({ op }) => op === 'renameTable');
+  const renames = shared.writes.catalogue.jobs.filter(({ op }) => op === 'renameTable');
   return renames.flatMap((job, i): Caveat[] => {
     const name = job.after?.name ?? '';
     const isTaken =
       marks.has(`ignored ${job.version}`) &&
       renames
         .slice(0, i)
-        .some((earlier) => earlier.after?.name === name && loses(changefeed, earlier, basis));
+        .some((earlier) => earlier.after?.name === name && loses(changefeed, earlier, shared));
     if (!isTaken) return [];
     return [
       {
@@ -97,18 +97,20 @@ export function tableAddedLateCaveats(
   newest: CopyOnWriteNumbers,
   tally: KeyStatusTally<true>,
   check: string,
-  basis: SharedCheckState,
+  shared: SharedCheckState,
 ): readonly Caveat[] {
-  const { owed, writes, choices } = basis;
-  const cause = choices.command('updateChangefeed', id);
-  if (cause === null || startTs === null || !owed.hasFilter(id)) return [];
-  tally.update([startTs, ...owed.inputs], (keyId) => {
-    const key = basis.keys.keyOf(keyId);
+  const { replicated, writes, forfeited } = shared;
+  const cause = forfeited.command('updateChangefeed', id);
+  if (cause === null || startTs === null || !replicated.hasFilter(id)) return [];
+  tally.update([startTs, ...replicated.inputs], (keyId) => {
+    const key = shared.keys.keyOf(keyId);
     const ts = Math.abs(newest.get(keyId));
-    if (ts <= startTs || ts > owed.takenInAt(id, key) || writes.isLate(key, Infinity)) return null;
+    if (ts <= startTs || ts > replicated.takenInAt(id, key) || writes.isLate(key, Infinity)) return null;
     // A delete does not matter to a target that never had the row.
-    const matters = newest.get(keyId) > 0 || owed.row(id, key, startTs + 1) === true;
-    return matters && owed.row(id, key, ts) === false && owed.row(id, key, Infinity) === true ? true : null;
+    const matters = newest.get(keyId) > 0 || replicated.row(id, key, startTs + 1) === true;
+    return matters && replicated.row(id, key, ts) === false && replicated.row(id, key, Infinity) === true
+      ? true
+      : null;
   });
   const [size, keys] = [tally.count(true), tally.named(true)];
   if (size === 0) return [];
@@ -125,13 +127,13 @@ export function tableAddedLateCaveats(
 function loses(
   { id, startTs }: WatchedChangefeed,
   job: CommittedDdlJob,
-  { owed }: SharedCheckState,
+  { replicated }: SharedCheckState,
 ): boolean {
   return (
     job.ts > (startTs ?? Infinity) &&
     job.after !== null &&
-    owed.job(id, job) &&
-    !owed.table(id, job.after, job.ts + 1)
+    replicated.job(id, job) &&
+    !replicated.table(id, job.after, job.ts + 1)
   );
 }
 
@@ -143,12 +145,12 @@ function lostAt(
   changefeed: WatchedChangefeed,
   table: number,
   ts: number,
-  basis: SharedCheckState,
+  shared: SharedCheckState,
 ): CommittedDdlJob | null {
   let id: number | undefined = table;
-  for (const job of basis.writes.catalogue.jobs.toReversed()) {
+  for (const job of shared.writes.catalogue.jobs.toReversed()) {
     if (job.ts >= ts || job.after === null || job.after.id !== id) continue;
-    if (basis.owed.job(changefeed.id, job)) return loses(changefeed, job, basis) ? job : null;
+    if (shared.replicated.job(changefeed.id, job)) return loses(changefeed, job, shared) ? job : null;
     id = job.before?.id;
   }
   return null;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { initialTables } from '../../model/catalogue.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import { SharedCheckState } from '../basis/shared-state.ts';
+import { SharedCheckState } from '../shared/shared-state.ts';
 import { TraceBuilder } from '../testing.ts';
 import { tablesCoveredCheck } from './tables-covered.ts';
 
@@ -33,11 +33,11 @@ const sent = (table: string): TraceEvent => ({
 });
 
 function violations(...events: readonly TraceEvent[]) {
-  const basis = new SharedCheckState(undefined, false, [], 0, CATALOGUE);
-  const check = tablesCoveredCheck.create(basis);
+  const shared = new SharedCheckState(undefined, false, [], 0, CATALOGUE);
+  const check = tablesCoveredCheck.create(shared);
   const found: unknown[] = [];
   for (const record of events.reduce((trace, event) => trace.add(event), new TraceBuilder()).records) {
-    basis.owed.observe(record.event);
+    shared.replicated.observe(record.event);
     check.observe(record, ({ says }) => found.push(says));
   }
   return found;

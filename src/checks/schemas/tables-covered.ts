@@ -5,10 +5,10 @@ import type { Table } from '../../model/table-row.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Caveat } from '../../model/verdict.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, ReportViolation } from '../check.ts';
-import { CopyOnWriteNumbers } from '../basis/copy-on-write.ts';
-import { KeyStatusTally } from '../basis/key-tally.ts';
+import { CopyOnWriteNumbers } from '../shared/copy-on-write.ts';
+import { KeyStatusTally } from '../shared/key-tally.ts';
 import {
   countWriteToExcludedTable,
   tableLeftChangefeedCaveats,
@@ -55,14 +55,14 @@ class TablesCovered extends SchemaCheck {
   private readonly takenInLate = new Map<ChangefeedId, KeyStatusTally<true>>();
 
   override observe(record: TraceRecord, report: ReportViolation): void {
-    this.basis.writes.observe(record, (write) => {
+    this.shared.writes.observe(record, (write) => {
       if (write.cluster !== 'upstream') return;
-      const key = this.basis.keys.idOf(write.key);
+      const key = this.shared.keys.idOf(write.key);
       if (write.ts >= Math.abs(this.newest.get(key)))
         this.newest.set(key, write.value === null ? 0 - write.ts : write.ts);
       for (const tally of this.takenInLate.values()) tally.touch(key);
       for (const changefeed of this.changefeeds.values())
-        countWriteToExcludedTable(changefeed, write, this.basis);
+        countWriteToExcludedTable(changefeed, write, this.shared);
     });
     super.observe(record, report);
   }
@@ -80,18 +80,18 @@ class TablesCovered extends SchemaCheck {
     else if (event.kind === 'ddl.applied' && event.error !== null)
       raiseHighWaterMark(changefeed, `ignored ${event.version}`, 1);
     else if (event.kind === 'ddl.sent') this.judgeChosen(changefeed, event.table, event.ts, say);
-    else if (event.kind === 'sink.wrote' && this.owed.hasFilter(changefeed.id))
-      this.judgeChosen(changefeed, this.owed.nameAt(tableOfKey(event.key), event.ts), event.ts, say);
+    else if (event.kind === 'sink.wrote' && this.replicated.hasFilter(changefeed.id))
+      this.judgeChosen(changefeed, this.replicated.nameAt(tableOfKey(event.key), event.ts), event.ts, say);
   }
 
   caveats(): readonly Caveat[] {
     return [...this.changefeeds.values()].flatMap((changefeed) => {
-      const tally = this.takenInLate.get(changefeed.id) ?? new KeyStatusTally(this.basis.keys);
+      const tally = this.takenInLate.get(changefeed.id) ?? new KeyStatusTally(this.shared.keys);
       this.takenInLate.set(changefeed.id, tally);
       return [
-        ...tableLeftChangefeedCaveats(changefeed, this.id, this.basis),
-        ...nameConflictCaveats(changefeed, this.id, this.basis),
-        ...tableAddedLateCaveats(changefeed, this.newest, tally, this.id, this.basis),
+        ...tableLeftChangefeedCaveats(changefeed, this.id, this.shared),
+        ...nameConflictCaveats(changefeed, this.id, this.shared),
+        ...tableAddedLateCaveats(changefeed, this.newest, tally, this.id, this.shared),
       ];
     });
   }
@@ -108,11 +108,14 @@ class TablesCovered extends SchemaCheck {
   ): void {
     for (const { table, fromTs, untilTs } of this.tenures()) {
       const { id, name } = table;
-      const owed = Math.min(claimed, untilTs);
-      if (owed <= Math.max(changefeed.startTs, fromTs) || !this.owed.table(changefeed.id, table, owed))
+      const requiredTs = Math.min(claimed, untilTs);
+      if (
+        requiredTs <= Math.max(changefeed.startTs, fromTs) ||
+        !this.replicated.table(changefeed.id, table, requiredTs)
+      )
         continue;
       this.evaluations++;
-      if ((changefeed.marks.get(`${kind} ${id}`) ?? 0) >= owed) continue;
+      if ((changefeed.marks.get(`${kind} ${id}`) ?? 0) >= requiredTs) continue;
       // Pretend that the table is fully replicated from now on, so that this violation is reported only once.
       raiseHighWaterMark(changefeed, `${kind} ${id}`, Infinity);
       say([
@@ -130,9 +133,9 @@ class TablesCovered extends SchemaCheck {
     for (const job of this.catalogue.jobs) {
       const { op, before, after, ts } = job;
       if (after !== null && op !== 'renameTable' && !createsTableId(job)) continue;
-      const at = tenures.findLastIndex(({ table }) => table.id === before?.id);
-      const ended = tenures[at];
-      if (ended !== undefined) tenures[at] = { ...ended, untilTs: ts };
+      const index = tenures.findLastIndex(({ table }) => table.id === before?.id);
+      const ended = tenures[index];
+      if (ended !== undefined) tenures[index] = { ...ended, untilTs: ts };
       if (after !== null) tenures.push({ table: after, fromTs: ts, untilTs: Infinity });
     }
     return tenures;
@@ -148,17 +151,21 @@ class TablesCovered extends SchemaCheck {
     ts: Ts,
     say: ReportViolationMessage,
   ): void {
-    if (name === '' || changefeed.marks.has(`unchosen ${name}`) || !this.owed.neverChose(changefeed.id, name))
+    if (
+      name === '' ||
+      changefeed.marks.has(`unchosen ${name}`) ||
+      !this.replicated.neverChose(changefeed.id, name)
+    )
       return;
     raiseHighWaterMark(changefeed, `unchosen ${name}`, 1);
     say(['tables-covered.unchosen', changefeed.id, name, ts]);
   }
 
-  clone(basis: SharedCheckState): TablesCovered {
-    const copy = this.copyInto(new TablesCovered(INFO, basis));
+  clone(shared: SharedCheckState): TablesCovered {
+    const copy = this.copyInto(new TablesCovered(INFO, shared));
     copy.newest = this.newest.clone();
     return copy;
   }
 }
 
-export const tablesCoveredCheck: CheckSpec = { ...INFO, create: (basis) => new TablesCovered(INFO, basis) };
+export const tablesCoveredCheck: CheckSpec = { ...INFO, create: (shared) => new TablesCovered(INFO, shared) };

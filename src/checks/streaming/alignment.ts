@@ -16,7 +16,7 @@ class Alignment {
   /** For each actor of a join: the epoch of the barrier that each input has delivered and that the join has not forwarded yet. */
   private readonly delivered = new Map<string, (Epoch | null)[]>();
 
-  observe(event: EventOfKinds<typeof KINDS>, demand: CheckAssertion): void {
+  observe(event: EventOfKinds<typeof KINDS>, assertHolds: CheckAssertion): void {
     if (!('actor' in event)) return this.views.observe(event);
     const { stream, view } = event;
     const key = `${stream}/${event.actor}`;
@@ -27,10 +27,10 @@ class Alignment {
     if (event.kind === 'stream.arrived') delivered[event.input] = event.epoch;
     else if (event.kind === 'stream.took') {
       const epoch = delivered[event.input] ?? null;
-      demand(epoch === null, ['stream-alignment.took', stream, view, epoch ?? 0, event.input]);
+      assertHolds(epoch === null, ['stream-alignment.took', stream, view, epoch ?? 0, event.input]);
     } else if (event.kind === 'stream.passed' && event.epoch > 0) {
       const missing = delivered.findIndex((epoch) => epoch !== event.epoch);
-      demand(missing < 0, ['stream-alignment.passed', stream, view, event.epoch, missing]);
+      assertHolds(missing < 0, ['stream-alignment.passed', stream, view, event.epoch, missing]);
       delivered.fill(null);
     }
   }

@@ -10,13 +10,13 @@ class Content {
   readonly upstream = new UpstreamRowHistory();
   private readonly views = new ViewCatalogue();
 
-  observe(event: EventOfKinds<typeof VIEW_EVENT_KINDS>, demand: CheckAssertion): void {
+  observe(event: EventOfKinds<typeof VIEW_EVENT_KINDS>, assertHolds: CheckAssertion): void {
     this.views.observe(event);
     const known = this.views.get(event.stream, event.view);
     if (event.kind !== 'stream.committed' || known === undefined) return;
     const { stream, view, epoch, position } = event;
     const { rows } = this.upstream.viewAt(known, position);
-    demand(rows.length === event.rows && digestOfRows(rows) === event.digest, [
+    assertHolds(rows.length === event.rows && digestOfRows(rows) === event.digest, [
       'stream-content.differs',
       stream,
       view,
@@ -27,7 +27,7 @@ class Content {
     const seen = new Map<string, unknown>();
     for (const [table, ts] of tablesOf(known, position)) {
       if (seen.has(table))
-        demand(seen.get(table) === ts, ['stream-content.two-positions', stream, view, epoch, table]);
+        assertHolds(seen.get(table) === ts, ['stream-content.two-positions', stream, view, epoch, table]);
       seen.set(table, ts);
     }
   }

@@ -10,7 +10,7 @@ class EpochOrder {
   /** For each view: the checkpoint epochs injected since it was opened that it has not committed yet. */
   private readonly injected = new Map<string, Epoch[]>();
 
-  observe(event: EventOfKinds<typeof KINDS>, demand: CheckAssertion): void {
+  observe(event: EventOfKinds<typeof KINDS>, assertHolds: CheckAssertion): void {
     if (event.kind === 'stream.injected') {
       if (event.checkpoint && event.epoch > 0)
         for (const view of event.views) this.injected.get(viewKeyOf(event.stream, view))?.push(event.epoch);
@@ -22,14 +22,14 @@ class EpochOrder {
     else {
       const { stream, view, epoch, prev } = event;
       const last = this.committed.get(key) ?? 0;
-      demand(epoch === this.injected.get(key)?.shift() && epoch > last, [
+      assertHolds(epoch === this.injected.get(key)?.shift() && epoch > last, [
         'stream-epoch-order.not-next',
         stream,
         view,
         epoch,
         last,
       ]);
-      demand(prev === last, ['stream-epoch-order.other-base', stream, view, epoch, prev, last]);
+      assertHolds(prev === last, ['stream-epoch-order.other-base', stream, view, epoch, prev, last]);
       this.committed.set(key, epoch);
     }
   }

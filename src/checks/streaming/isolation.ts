@@ -53,7 +53,7 @@ class Cluster {
 
   constructor(private params: EventOf<'stream.configured'>) {}
 
-  observe(event: EventOfKinds<typeof OF_CLUSTER>, demand: CheckAssertion, at: number): void {
+  observe(event: EventOfKinds<typeof OF_CLUSTER>, assertHolds: CheckAssertion, at: number): void {
     this.views.observe(event);
     if (event.kind === 'stream.configured') {
       this.params = event;
@@ -62,21 +62,27 @@ class Cluster {
     } else if (event.kind === 'stream.committing' || event.kind === 'stream.published')
       this.committing = event.kind === 'stream.committing';
     else for (const view of 'view' in event ? [event.view] : event.views) this.follow(view, event, at);
-    if (event.kind === 'stream.restarting') this.judgeRestart(event, demand);
+    if (event.kind === 'stream.restarting') this.judgeRestart(event, assertHolds);
   }
 
   /**
    * With failure isolation on, checks that the meta node keeps injecting and committing barriers for running tables while other views
    * restart. Nothing is checked during a commit, or while a view is merging.
    */
-  judgeProgress(demand: CheckAssertion, at: number): void {
+  judgeProgress(assertHolds: CheckAssertion, at: number): void {
     const { stream, intervalUs, isolation } = this.params;
     const [other] = this.restarting;
     if (other === undefined || !isolation || this.committing || this.merging.size > 0) return;
     for (const [view, { uncollected, uncommitted, idleSince }] of this.tables) {
       const since = uncommitted[0] ?? (uncollected.length === 0 ? idleSince : at);
       const us = at - Math.max(since, this.ableSince);
-      demand(us <= PATIENCE_INTERVALS * intervalUs, ['stream-isolation.stalled', stream, view, other, us]);
+      assertHolds(us <= PATIENCE_INTERVALS * intervalUs, [
+        'stream-isolation.stalled',
+        stream,
+        view,
+        other,
+        us,
+      ]);
     }
   }
 
@@ -113,7 +119,7 @@ class Cluster {
 
   private judgeRestart(
     { stream, views, cause, culprit }: EventOf<'stream.restarting'>,
-    demand: CheckAssertion,
+    assertHolds: CheckAssertion,
   ): void {
     if (cause === 'commit') this.committing = false;
     if (!this.params.isolation || this.params.scope === 'global' || culprit === metaProcessOf(stream)) return;
@@ -123,7 +129,7 @@ class Cluster {
     for (const view of reached)
       for (const other of all) if (this.drags(view, other) || this.drags(other, view)) reached.add(other);
     for (const view of views)
-      demand(
+      assertHolds(
         [...reached].some(({ name }) => name === view),
         ['stream-isolation.restarted', stream, view, culprit],
       );
@@ -140,14 +146,14 @@ class Isolation {
   /** The streaming clusters, by the process id of their meta node. */
   private readonly clusters = new Map<string, Cluster>();
 
-  observe(event: EventOfKinds<typeof KINDS>, demand: CheckAssertion, at: number): void {
+  observe(event: EventOfKinds<typeof KINDS>, assertHolds: CheckAssertion, at: number): void {
     if ('stream' in event) {
       const meta = metaProcessOf(event.stream);
       if (event.kind === 'stream.configured' && !this.clusters.has(meta))
         this.clusters.set(meta, new Cluster(event));
-      this.clusters.get(meta)?.observe(event, demand, at);
+      this.clusters.get(meta)?.observe(event, assertHolds, at);
     } else if (event.kind === 'queue.watermark') {
-      for (const cluster of this.clusters.values()) cluster.judgeProgress(demand, at);
+      for (const cluster of this.clusters.values()) cluster.judgeProgress(assertHolds, at);
     } else {
       const cluster = this.clusters.get(event.process);
       if (cluster !== undefined) cluster.ableSince = event.kind === 'process.resumed' ? at : Infinity;

@@ -7,7 +7,7 @@ const KINDS = [...VIEW_EVENT_KINDS, 'stream.truncated'] as const;
 class LogKept {
   private readonly views = new ViewCatalogue();
 
-  observe(event: EventOfKinds<typeof KINDS>, demand: CheckAssertion): void {
+  observe(event: EventOfKinds<typeof KINDS>, assertHolds: CheckAssertion): void {
     if (event.kind !== 'stream.truncated') return this.views.observe(event);
     const { stream, view, epoch } = event;
     for (const reader of this.views.all(stream)) {
@@ -15,7 +15,7 @@ class LogKept {
       for (const { name, snapshot } of this.views.upstreams(reader)) {
         const has = Math.max(reader.committed, snapshot);
         if (name === view)
-          demand(epoch <= has, ['stream-log-kept.truncated', stream, view, epoch, reader.name, has]);
+          assertHolds(epoch <= has, ['stream-log-kept.truncated', stream, view, epoch, reader.name, has]);
       }
     }
   }

@@ -8,7 +8,7 @@ class CreatedBelow {
   private readonly views = new ViewCatalogue();
   private readonly joined = new Set<string>();
 
-  observe(event: EventOfKinds<typeof KINDS>, demand: CheckAssertion): void {
+  observe(event: EventOfKinds<typeof KINDS>, assertHolds: CheckAssertion): void {
     const { stream } = event;
     this.views.observe(event);
     if (event.kind === 'stream.joined') this.joined.add(viewKeyOf(stream, event.view));
@@ -18,7 +18,14 @@ class CreatedBelow {
       if (!view.creating || this.joined.has(viewKeyOf(stream, view.name))) continue;
       for (const { name, committed, snapshot } of this.views.upstreams(view)) {
         const epoch = Math.max(event.epoch, snapshot);
-        demand(epoch <= committed, ['stream-created-below.ahead', stream, view.name, epoch, name, committed]);
+        assertHolds(epoch <= committed, [
+          'stream-created-below.ahead',
+          stream,
+          view.name,
+          epoch,
+          name,
+          committed,
+        ]);
       }
     }
   }

@@ -8,13 +8,13 @@ const KINDS = ['stream.opening', 'stream.opened'] as const;
 class OneEpoch {
   private readonly openings = new Map<string, EventOf<'stream.opening'>>();
 
-  observe(event: EventOfKinds<typeof KINDS>, demand: CheckAssertion): void {
+  observe(event: EventOfKinds<typeof KINDS>, assertHolds: CheckAssertion): void {
     const { stream, view } = event;
     const asked = this.openings.get(viewKeyOf(stream, view));
     if (event.kind === 'stream.opening') this.openings.set(viewKeyOf(stream, view), event);
     else if (asked?.actor === event.actor)
       for (const [i, found] of event.epochs.entries())
-        demand(found === asked.epoch, [
+        assertHolds(found === asked.epoch, [
           'stream-one-epoch.differs',
           stream,
           view,

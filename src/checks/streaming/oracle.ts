@@ -7,7 +7,7 @@ import { parseRecordKey } from '../../model/record-key.ts';
 import { ACCOUNTS_TABLE, INITIAL_COLUMNS } from '../../model/table-row.ts';
 import type { Cell, Table } from '../../model/table-row.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { WriteProposal } from '../basis/applied-writes.ts';
+import type { WriteProposal } from '../shared/applied-writes.ts';
 import type { ViewTree } from './catalogue.ts';
 
 export interface SqlRelation {

@@ -25,11 +25,11 @@ class Answers {
   /** For each SQL front end: the newest epoch that its session has read. */
   private readonly seen = new Map<string, Epoch>();
 
-  observe(event: EventOfKinds<typeof KINDS>, demand: CheckAssertion): void {
+  observe(event: EventOfKinds<typeof KINDS>, assertHolds: CheckAssertion): void {
     this.views.observe(event);
     if (event.kind === 'process.crashed') this.seen.delete(event.process);
     else if (event.kind === 'stream.committing') this.versions.set(event.stream, event.version);
-    else if (event.kind === 'stream.read') this.onRead(event, demand);
+    else if (event.kind === 'stream.read') this.onRead(event, assertHolds);
     else if (event.kind === 'stream.committed') {
       const key = viewKeyOf(event.stream, event.view);
       const view = this.views.get(event.stream, event.view);
@@ -41,15 +41,15 @@ class Answers {
 
   private onRead(
     { stream, text, policy, version, views, epochs, rows, digest }: EventOf<'stream.read'>,
-    demand: CheckAssertion,
+    assertHolds: CheckAssertion,
   ): void {
     const [first = 0, second = first] = epochs;
     const before = this.seen.get(frontendProcessOf(stream)) ?? 0;
     this.seen.set(frontendProcessOf(stream), Math.max(before, ...epochs));
     if (policy !== 'latest' && epochs.length > 1)
-      demand(first === second, ['stream-answer.two-epochs', stream, text, first, second]);
+      assertHolds(first === second, ['stream-answer.two-epochs', stream, text, first, second]);
     if (policy === 'monotone')
-      demand(first >= before, ['stream-answer.went-back', stream, text, first, before]);
+      assertHolds(first >= before, ['stream-answer.went-back', stream, text, first, before]);
     const inputs = views.flatMap((view, i) => {
       const commit = this.commitAt(viewKeyOf(stream, view), version, epochs[i] ?? 0);
       return commit === undefined ? [] : [this.upstream.viewAt(commit.view, commit.position)];
@@ -57,7 +57,11 @@ class Answers {
     const select = parseSelect(text, DEFAULT_DATABASE);
     const right =
       select.ok && inputs.length === views.length ? evaluateQuery(select.value, inputs).rows : null;
-    demand(right?.length === rows && digestOfRows(right) === digest, ['stream-answer.differs', stream, text]);
+    assertHolds(right?.length === rows && digestOfRows(right) === digest, [
+      'stream-answer.differs',
+      stream,
+      text,
+    ]);
   }
 
   /**

@@ -1,10 +1,10 @@
 import { deepCopyState } from '../../base/copy.ts';
 import type { EventOf, TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { AppliedWriteTracker } from '../basis/applied-writes.ts';
+import { AppliedWriteTracker } from '../shared/applied-writes.ts';
 import type { UpstreamRowHistory } from './oracle.ts';
 
 export const CHECKPOINT_DESIGN_CITATION = 'risingwave: docs/dev/src/design/checkpoint.md';
@@ -18,7 +18,7 @@ export type EventOfKinds<Kinds extends readonly TraceKind[]> = EventOf<Kinds[num
 interface Fold<K extends TraceKind> {
   /** The history of upstream rows, if the check needs it. It is given every write that takes effect. */
   readonly upstream?: UpstreamRowHistory;
-  observe(event: EventOf<K>, demand: CheckAssertion, at: number): void;
+  observe(event: EventOf<K>, assertHolds: CheckAssertion, at: number): void;
 }
 
 class StreamCheck<K extends TraceKind> extends CheckBase {
@@ -40,18 +40,18 @@ class StreamCheck<K extends TraceKind> extends CheckBase {
       upstream.catalogue = this.writes.catalogue;
     }
     if (!this.info.kinds.includes(record.event.kind)) return;
-    const demand: CheckAssertion = (holds, says) => {
+    const assertHolds: CheckAssertion = (holds, says) => {
       this.evaluations++;
       if (!holds) report(this.violation(record, 0, 0, says));
     };
-    this.fold.observe(record.event as EventOf<K>, demand, record.at);
+    this.fold.observe(record.event as EventOf<K>, assertHolds, record.at);
   }
 
-  clone(basis: SharedCheckState): StreamCheck<K> {
+  clone(shared: SharedCheckState): StreamCheck<K> {
     const copy = new StreamCheck(
       this.info,
       deepCopyState(this.fold),
-      this.writes === null ? null : basis.writes,
+      this.writes === null ? null : shared.writes,
     );
     copy.evaluations = this.evaluations;
     return copy;

@@ -6,12 +6,12 @@ class UpstreamFirst {
   private readonly views = new ViewCatalogue();
 
   /** Checks that a view commits no epoch before the views that it reads. Relies on the trace listing upstream views first within one commit. */
-  observe(event: EventOfKinds<typeof VIEW_EVENT_KINDS>, demand: CheckAssertion): void {
+  observe(event: EventOfKinds<typeof VIEW_EVENT_KINDS>, assertHolds: CheckAssertion): void {
     this.views.observe(event);
     const view = this.views.get(event.stream, event.view);
     if (event.kind !== 'stream.committed' || view === undefined) return;
     for (const { name, committed } of this.views.upstreams(view))
-      demand(event.epoch <= committed, [
+      assertHolds(event.epoch <= committed, [
         'stream-upstream-first.ahead',
         event.stream,
         event.view,

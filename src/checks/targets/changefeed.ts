@@ -3,11 +3,11 @@ import { isRowKey } from '../../model/record-key.ts';
 import type { Ts } from '../../model/ts.ts';
 import { firstKeysSorted, formatFirstKeys } from '../../model/verdict.ts';
 import type { CausingCommand, Caveat } from '../../model/verdict.ts';
-import { scopeCoversChange } from '../basis/changefeed-scopes.ts';
-import type { ChangefeedScopes } from '../basis/changefeed-scopes.ts';
-import type { ForfeitedGuarantees } from '../basis/forfeited-guarantees.ts';
-import type { PlannedChangefeed } from '../basis/shared-state.ts';
-import type { ReplicatedTables } from '../basis/replicated-tables.ts';
+import { scopeCoversChange } from '../shared/changefeed-scopes.ts';
+import type { ChangefeedScopes } from '../shared/changefeed-scopes.ts';
+import type { ForfeitedGuarantees } from '../shared/forfeited-guarantees.ts';
+import type { PlannedChangefeed } from '../shared/shared-state.ts';
+import type { ReplicatedTables } from '../shared/replicated-tables.ts';
 
 /** What the check of target contents knows of a changefeed, for as long as it writes to one target. */
 export interface WatchedChangefeed {
@@ -48,14 +48,14 @@ export function mustReplicate(
   { id, scopes, tablesOnly }: WatchedChangefeed,
   key: string,
   ts: number,
-  owed: ReplicatedTables,
+  replicated: ReplicatedTables,
 ): boolean {
   const scope = scopes.get(id);
   return (
     scope !== null &&
     ts > scope.startTs &&
     (!tablesOnly || isRowKey(key)) &&
-    scopeCoversChange(scope, key, ts, owed)
+    scopeCoversChange(scope, key, ts, replicated)
   );
 }
 
@@ -63,25 +63,25 @@ export function mustReplicate(
 export function changefeedTargetCaveats(
   changefeed: WatchedChangefeed,
   check: string,
-  choices: ForfeitedGuarantees,
+  forfeited: ForfeitedGuarantees,
 ): readonly Caveat[] {
   const all: Caveat[] = [];
   const { id, ahead, dropped, neverCopied } = changefeed;
   const { size } = neverCopied;
   changefeed.neverCopiedNamed ??= firstKeysSorted(neverCopied);
   const keys = changefeed.neverCopiedNamed;
-  const cause = choices.command('updateChangefeed', id) ?? choices.command('createChangefeed', id);
+  const cause = forfeited.command('updateChangefeed', id) ?? forfeited.command('createChangefeed', id);
   const damage = { kind: 'damage', check, cause } as const;
   if (size > 0)
     all.push({
       ...{ ...damage, id: `${check}/never-copied/${id}`, size, unit: 'rows', keys },
-      cause: choices.newest('skip', id)?.cause ?? cause,
+      cause: forfeited.newest('skip', id)?.cause ?? cause,
       says: ['damage.never-copied', id, size, formatFirstKeys(keys, size)],
     });
   if (dropped > 0)
     all.push({
       ...{ ...damage, id: `${check}/dropped/${id}`, size: dropped, unit: 'changes', keys: [] },
-      cause: cause ?? newestRawWrite(choices),
+      cause: cause ?? newestRawWrite(forfeited),
       says: ['damage.not-carried', id, dropped],
     });
   if (ahead > 0)
@@ -92,9 +92,9 @@ export function changefeedTargetCaveats(
   return all;
 }
 
-function newestRawWrite(choices: ForfeitedGuarantees): CausingCommand | null {
+function newestRawWrite(forfeited: ForfeitedGuarantees): CausingCommand | null {
   const writes = (['put', 'delete', 'cas', 'batchPut', 'batchDelete'] as const).flatMap(
-    (action) => choices.command(action) ?? [],
+    (action) => forfeited.command(action) ?? [],
   );
   return writes.toSorted((a, b) => a.command - b.command).at(-1) ?? null;
 }

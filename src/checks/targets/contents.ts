@@ -8,9 +8,9 @@ import type { Ts } from '../../model/ts.ts';
 import type { CausingCommand, Caveat } from '../../model/verdict.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { WrongKeyCause, TargetRowMistake } from '../../model/words/violations/targets.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
-import { ChangefeedScopes, scopeCoversChange } from '../basis/changefeed-scopes.ts';
-import type { ChangefeedScope } from '../basis/changefeed-scopes.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
+import { ChangefeedScopes, scopeCoversChange } from '../shared/changefeed-scopes.ts';
+import type { ChangefeedScope } from '../shared/changefeed-scopes.ts';
 import type { TargetBacklog, CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { tableLookupFor } from './row-schema.ts';
@@ -75,16 +75,16 @@ class TargetContents extends CheckBase {
   private lyingDisks = new Map<ProcessId, Durable>();
   private drained = false;
 
-  constructor(private readonly basis: SharedCheckState) {
-    super(INFO, basis.writes);
-    this.history = new VersionHistory(basis.keys, basis.writes);
+  constructor(private readonly shared: SharedCheckState) {
+    super(INFO, shared.writes);
+    this.history = new VersionHistory(shared.keys, shared.writes);
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
-    this.basis.writes.observe(record, (write) => {
+    this.shared.writes.observe(record, (write) => {
       if (write.cluster !== 'upstream' || !this.history.add(write)) return;
       for (const changefeed of this.changefeeds.values())
-        if (mustReplicate(changefeed, write.key, write.ts, this.basis.owed)) changefeed.ahead++;
+        if (mustReplicate(changefeed, write.key, write.ts, this.shared.replicated)) changefeed.ahead++;
     });
     const { event } = record;
     const say: Say = (says, cause = null) => report(this.violation(record, 0, 0, says, cause));
@@ -144,14 +144,14 @@ class TargetContents extends CheckBase {
 
   caveats(): readonly Caveat[] {
     return [...this.changefeeds.values()].flatMap((changefeed) =>
-      changefeedTargetCaveats(changefeed, this.id, this.basis.choices),
+      changefeedTargetCaveats(changefeed, this.id, this.shared.forfeited),
     );
   }
 
-  clone(basis: SharedCheckState): TargetContents {
-    const copy = new TargetContents(basis);
+  clone(shared: SharedCheckState): TargetContents {
+    const copy = new TargetContents(shared);
     copy.evaluations = this.evaluations;
-    copy.history = this.history.clone(basis.writes);
+    copy.history = this.history.clone(shared.writes);
     for (const [id, changefeed] of this.changefeeds)
       copy.changefeeds.set(id, {
         ...{ ...changefeed, scopes: changefeed.scopes.clone(), due: new Set(changefeed.due) },
@@ -171,7 +171,7 @@ class TargetContents extends CheckBase {
     const target = spec.value;
     const { server } = target;
     const place = `${server} ${topicOrRoot(target)}`;
-    const planned = this.basis.changefeeds.find((each) => each.id === id && each.sink === sink);
+    const planned = this.shared.changefeeds.find((each) => each.id === id && each.sink === sink);
     this.changefeeds.set(id, {
       planned,
       ...{ id, sink, server, place, isDatabase: target.kind === 'mysql', tablesOnly: !takesRawKeys(target) },
@@ -187,7 +187,7 @@ class TargetContents extends CheckBase {
     say: Say,
   ): void {
     const { changefeed, process } = event;
-    const named = tableLookupFor(this.basis.writes.catalogue, event);
+    const named = tableLookupFor(this.shared.writes.catalogue, event);
     const readable = <T>(read: () => readonly T[]): readonly T[] => {
       try {
         return read();
@@ -215,7 +215,7 @@ class TargetContents extends CheckBase {
       for (const { key, value, ifPresent } of readable(() =>
         event.texts.flatMap((text) => parseSqlRowWrites(text, named)),
       )) {
-        const id = this.basis.keys.idOf(key);
+        const id = this.shared.keys.idOf(key);
         if (ifPresent && (rows.get(id)?.value ?? null) === null) continue;
         rows.set(id, { value, changefeed, culprit });
         this.judgeAgain(place, this.history.newest(id));
@@ -244,7 +244,7 @@ class TargetContents extends CheckBase {
    * between.
    */
   private onDdl({ version }: EventOf<'ddl.applied'>, { id: changefeed, place }: WatchedChangefeed): void {
-    const { keys, writes } = this.basis;
+    const { keys, writes } = this.shared;
     const job = writes.catalogue.jobs.find((each) => each.version === version);
     if (job?.op !== 'truncateTable') return;
     const { rows } = this.holdingsAt(place);
@@ -263,9 +263,10 @@ class TargetContents extends CheckBase {
     wrong: (mistake: TargetRowMistake) => void,
   ): number {
     const { history } = this;
-    const key = this.basis.keys.idOf(change.key);
-    const isOwed = (ts: Ts) => by === undefined || mustReplicate(by, change.key, ts, this.basis.owed);
-    const version = history.find(change, lastRead.get(key), isOwed);
+    const key = this.shared.keys.idOf(change.key);
+    const isExpected = (ts: Ts) =>
+      by === undefined || mustReplicate(by, change.key, ts, this.shared.replicated);
+    const version = history.find(change, lastRead.get(key), isExpected);
     this.evaluations++;
     if (version === 0) {
       wrong(['mistake.value']);
@@ -287,7 +288,7 @@ class TargetContents extends CheckBase {
     if (scope === null) return;
     const found = this.settleDue(changefeed, scope, finished);
     const causeOf = ({ last }: Wrong) => this.causeOf(changefeed, last);
-    for (const { cause, wrong } of this.basis.choices.splitByCause(this.id, found, causeOf, [server])) {
+    for (const { cause, wrong } of this.shared.forfeited.splitByCause(this.id, found, causeOf, [server])) {
       const [{ key, last }] = wrong;
       const culprit = last?.culprit ?? ['culprit.none'];
       const says: ViolationStatement =
@@ -300,10 +301,10 @@ class TargetContents extends CheckBase {
 
   /** Returns the command that is to blame for a wrong value left by the write `last`, or null if none is. */
   private causeOf({ id }: WatchedChangefeed, last: LastTargetWrite | undefined): CausingCommand | null {
-    const { choices } = this.basis;
+    const { forfeited } = this.shared;
     if (last === undefined) return null;
-    if (last.culprit[1]?.startsWith('tool-') === true) return choices.command('recover');
-    return last.changefeed === id ? null : (choices.newest('second-writer', id)?.cause ?? null);
+    if (last.culprit[1]?.startsWith('tool-') === true) return forfeited.command('recover');
+    return last.changefeed === id ? null : (forfeited.newest('second-writer', id)?.cause ?? null);
   }
 
   /**
@@ -324,22 +325,22 @@ class TargetContents extends CheckBase {
     for (const version of due) {
       const ts = history.get(version, 'ts');
       const keyId = history.get(version, 'key');
-      const key = this.basis.keys.keyOf(keyId);
-      if (this.basis.writes.isLate(key, changefeed.isDatabase ? Math.max(ts, checkpoint) : ts)) {
+      const key = this.shared.keys.keyOf(keyId);
+      if (this.shared.writes.isLate(key, changefeed.isDatabase ? Math.max(ts, checkpoint) : ts)) {
         due.delete(version);
         changefeed.wrong.delete(keyId);
         continue;
       }
       if (ts > checkpoint) {
-        if (mustReplicate(changefeed, key, ts, this.basis.owed)) changefeed.ahead++;
+        if (mustReplicate(changefeed, key, ts, this.shared.replicated)) changefeed.ahead++;
         continue;
       }
       const isRow = isRowKey(key);
       const row = rows.get(keyId);
       if (row !== undefined && !finished && this.isPutOff(row, changefeed, version)) continue;
       due.delete(version);
-      if (!mustReplicate(changefeed, key, ts, this.basis.owed)) {
-        if (ts > scope.startTs && scopeCoversChange(scope, key, ts, this.basis.owed))
+      if (!mustReplicate(changefeed, key, ts, this.shared.replicated)) {
+        if (ts > scope.startTs && scopeCoversChange(scope, key, ts, this.shared.replicated))
           wrong.push(...this.onDropped(changefeed, key));
         continue;
       }
@@ -365,7 +366,7 @@ class TargetContents extends CheckBase {
       return [];
     }
     this.evaluations++;
-    mark(changefeed.wrong, this.basis.keys.idOf(key), true);
+    mark(changefeed.wrong, this.shared.keys.idOf(key), true);
     return [{ key, last: { changefeed: changefeed.id, culprit: ['culprit.format'] } }];
   }
 
@@ -376,7 +377,7 @@ class TargetContents extends CheckBase {
   private isRowWrong(changefeed: WatchedChangefeed, version: number, { startTs }: ChangefeedScope): boolean {
     const { history } = this;
     const keyId = history.get(version, 'key');
-    const key = this.basis.keys.keyOf(keyId);
+    const key = this.shared.keys.keyOf(keyId);
     const row = this.holdingsAt(changefeed.place).rows.get(keyId);
     if (digestOfValue(row?.value ?? null) === history.digest(version)) {
       if (changefeed.neverCopied.delete(key)) changefeed.neverCopiedNamed = null;
@@ -384,7 +385,7 @@ class TargetContents extends CheckBase {
     }
     // If a filter excluded the table for a while, a row that is deleted downstream may have been inserted again upstream meanwhile, so it
     // counts as absent too.
-    const takenIn = this.basis.owed.takenInAt(changefeed.id, key) as Ts;
+    const takenIn = this.shared.replicated.takenInAt(changefeed.id, key) as Ts;
     const isAbsent = row === undefined || (takenIn > 0 && row.value === null);
     const neverCopied = isAbsent && history.get(history.asOf(keyId, maxTs(startTs, takenIn)), 'digest') > 0;
     if (!neverCopied) return true;
@@ -418,7 +419,7 @@ class TargetContents extends CheckBase {
    */
   private compareRows(changefeed: WatchedChangefeed): [number, number, number, number] {
     const { history } = this;
-    const { keys } = this.basis;
+    const { keys } = this.shared;
     const { rows } = this.holdingsAt(changefeed.place);
     const sums: [number, number, number, number] = [0, 0, 0, 0];
     for (let keyId = 0; keyId < keys.size; keyId++) {
@@ -426,8 +427,8 @@ class TargetContents extends CheckBase {
       const ts = history.get(history.newest(keyId), 'ts');
       if (
         ts > changefeed.checkpoint ||
-        !mustReplicate(changefeed, key, ts, this.basis.owed) ||
-        this.basis.writes.isLate(key, changefeed.checkpoint)
+        !mustReplicate(changefeed, key, ts, this.shared.replicated) ||
+        this.shared.writes.isLate(key, changefeed.checkpoint)
       )
         continue;
       const [there, upstream] = [rows.get(keyId)?.value ?? null, history.row(keyId)];
@@ -497,4 +498,4 @@ function balanceOf(value: string | null): number {
   return Number(/^balance=(-?\d+)/.exec(value ?? '')?.[1] ?? 0);
 }
 
-export const targetContentsCheck: CheckSpec = { ...INFO, create: (basis) => new TargetContents(basis) };
+export const targetContentsCheck: CheckSpec = { ...INFO, create: (shared) => new TargetContents(shared) };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Ts } from '../../model/ts.ts';
-import type { WriteProposal } from '../basis/applied-writes.ts';
-import { KeyIdTable } from '../basis/key-table.ts';
+import type { WriteProposal } from '../shared/applied-writes.ts';
+import { KeyIdTable } from '../shared/key-table.ts';
 import { VersionHistory } from './history.ts';
 
 const key = 't1_r0';

@@ -4,9 +4,9 @@ import type { Catalogue } from '../../model/catalogue.ts';
 import { isRowKey } from '../../model/record-key.ts';
 import type { Ts } from '../../model/ts.ts';
 import { abbreviatePadding } from '../../model/value.ts';
-import { CopyOnWriteList, CopyOnWriteNumbers } from '../basis/copy-on-write.ts';
-import type { WriteProposal } from '../basis/applied-writes.ts';
-import type { KeyIdTable } from '../basis/key-table.ts';
+import { CopyOnWriteList, CopyOnWriteNumbers } from '../shared/copy-on-write.ts';
+import type { WriteProposal } from '../shared/applied-writes.ts';
+import type { KeyIdTable } from '../shared/key-table.ts';
 import { rowWithSchemaAt } from './row-schema.ts';
 import type { DecodedChange, ChangeType } from './read-changes.ts';
 
@@ -96,9 +96,9 @@ export class VersionHistory {
 
   /**
    * Finds the upstream version that has a decoded change's value and commit ts; 0 if there is none. It is nearly always the version after
-   * `last`. `isOwed` says whether the consumer should receive the version with a given commit ts at all.
+   * `last`. `isExpected` says whether the consumer should receive the version with a given commit ts at all.
    */
-  find(change: DecodedChange, last: number, isOwed: (ts: Ts) => boolean = () => true): number {
+  find(change: DecodedChange, last: number, isExpected: (ts: Ts) => boolean = () => true): number {
     const { key, value, ts, expireS, old } = change;
     // In a format without commit ts, the deletes of a key differ only in the row that they remove.
     const removes = ts === undefined && value === null && old !== undefined;
@@ -112,7 +112,7 @@ export class VersionHistory {
       fits(version) &&
       this.typeOf(version) === change.type &&
       (old === undefined || this.digestBefore(version) === digestOfValue(old));
-    const isDue = (version: number) => agrees(version) && isOwed(this.get(version, 'ts') as Ts);
+    const isDue = (version: number) => agrees(version) && isExpected(this.get(version, 'ts') as Ts);
     return this.search(key, last, isDue) || this.search(key, last, fits);
   }
 

@@ -155,11 +155,11 @@ function parsed(json: string): unknown {
 /** Splits bytes into parts, each of which is preceded by its length in eight bytes. */
 function framed(bytes: string): readonly string[] {
   const parts: string[] = [];
-  for (let at = 0; at < bytes.length;) {
+  for (let offset = 0; offset < bytes.length;) {
     let length = 0;
-    for (const end = at + 8; at < end; at++) length = length * 256 + bytes.charCodeAt(at);
-    parts.push(bytes.slice(at, at + length));
-    at += length;
+    for (const end = offset + 8; offset < end; offset++) length = length * 256 + bytes.charCodeAt(offset);
+    parts.push(bytes.slice(offset, offset + length));
+    offset += length;
   }
   return parts;
 }

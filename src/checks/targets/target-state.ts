@@ -1,6 +1,6 @@
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { WrongKeyCause } from '../../model/words/violations/targets.ts';
-import { CopyOnWriteList, CopyOnWriteNumbers } from '../basis/copy-on-write.ts';
+import { CopyOnWriteList, CopyOnWriteNumbers } from '../shared/copy-on-write.ts';
 
 /** The last write to a row or file that is now missing or wrong in a changefeed's target: which changefeed wrote it, and why it is suspect. */
 export interface LastTargetWrite {

@@ -109,8 +109,8 @@ describe('causality', () => {
         .ack(1, 'put', 'a', '1', 50)
         .invoke(2, 'put', 'a', '2')
         .proposed({ region: 1, index: 8, key: 'a', ts: 40, request: 2, version })
-        .atOnce((at) => {
-          at.applied(1, 1, 7, '5:7 5:8').region(1, 1, 'split', ['', 'm'], 2, { index: 7 });
+        .atOnce((step) => {
+          step.applied(1, 1, 7, '5:7 5:8').region(1, 1, 'split', ['', 'm'], 2, { index: 7 });
         });
     expect(runCheck(causalityCheck, refused(1)).words).toEqual([]);
     expect(runCheck(causalityCheck, refused(2)).words).toHaveLength(1);

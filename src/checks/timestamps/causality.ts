@@ -1,12 +1,12 @@
 import { InFlightMap } from '../../base/in-flight.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { CopyOnWriteNumbers } from '../basis/copy-on-write.ts';
-import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../basis/applied-writes.ts';
-import type { KeyIdTable } from '../basis/key-table.ts';
+import { CopyOnWriteNumbers } from '../shared/copy-on-write.ts';
+import type { FirstApplyOfWrite, AppliedWriteTracker, WriteProposal } from '../shared/applied-writes.ts';
+import type { KeyIdTable } from '../shared/key-table.ts';
 
 const INFO = {
   id: 'causality',
@@ -60,8 +60,8 @@ class Causality extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): Causality {
-    const copy = new Causality(basis);
+  clone(shared: SharedCheckState): Causality {
+    const copy = new Causality(shared);
     copy.evaluations = this.evaluations;
     copy.acked = this.acked.clone();
     copy.begun = new InFlightMap(this.begun);
@@ -103,4 +103,4 @@ class Causality extends CheckBase {
   }
 }
 
-export const causalityCheck: CheckSpec = { ...INFO, create: (basis) => new Causality(basis) };
+export const causalityCheck: CheckSpec = { ...INFO, create: (shared) => new Causality(shared) };

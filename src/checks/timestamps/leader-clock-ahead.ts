@@ -3,12 +3,12 @@ import type { RegionId, StoreId } from '../../model/ids.ts';
 import { intersectKeyRanges, type KeyRange, rangeContains } from '../../model/region.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import { CopyOnWriteNumbers } from '../basis/copy-on-write.ts';
-import type { AppliedWriteTracker } from '../basis/applied-writes.ts';
-import type { KeyIdTable } from '../basis/key-table.ts';
+import { CopyOnWriteNumbers } from '../shared/copy-on-write.ts';
+import type { AppliedWriteTracker } from '../shared/applied-writes.ts';
+import type { KeyIdTable } from '../shared/key-table.ts';
 import { isRecordKey } from '../../model/record-key.ts';
 
 const INFO = {
@@ -63,7 +63,7 @@ class RegionMaxTs extends CheckBase {
     // Only upstream's writes are tracked here: the downstream cluster has other timestamps for the same keys.
     if (event.kind === 'region.updated' && event.cluster === 'upstream') {
       const { region, startKey, endKey, version } = event;
-      this.ranges.set(at(region, event.store), { startKey, endKey });
+      this.ranges.set(peerName(region, event.store), { startKey, endKey });
       const known = this.current.get(region);
       if (known === undefined || (known !== null && version > known.version))
         this.current.set(region, { startKey, endKey, version });
@@ -76,8 +76,8 @@ class RegionMaxTs extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): RegionMaxTs {
-    const copy = new RegionMaxTs(basis);
+  clone(shared: SharedCheckState): RegionMaxTs {
+    const copy = new RegionMaxTs(shared);
     copy.evaluations = this.evaluations;
     copy.newest = this.newest.clone();
     copy.known = this.known;
@@ -101,7 +101,7 @@ class RegionMaxTs extends CheckBase {
    * with hybrid logical clocks trace `ts.led`.
    */
   private onLed(event: EventOf<'ts.led'>, record: TraceRecord, report: ReportViolation): void {
-    const own = this.ranges.get(at(event.region, event.store));
+    const own = this.ranges.get(peerName(event.region, event.store));
     const current = this.current.get(event.region) ?? null;
     const range = own === undefined || current === null ? null : intersectKeyRanges(own, current);
     if (range === null) return;
@@ -122,8 +122,8 @@ class RegionMaxTs extends CheckBase {
   }
 }
 
-function at(region: RegionId, store: StoreId): string {
+function peerName(region: RegionId, store: StoreId): string {
   return `${region}@${store}`;
 }
 
-export const leaderClockAheadCheck: CheckSpec = { ...INFO, create: (basis) => new RegionMaxTs(basis) };
+export const leaderClockAheadCheck: CheckSpec = { ...INFO, create: (shared) => new RegionMaxTs(shared) };

@@ -3,10 +3,10 @@ import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { PeerColumn } from '../basis/region-state-table.ts';
+import type { PeerColumn } from '../shared/region-state-table.ts';
 
 const INFO = {
   id: 'stamped-under-leadership',
@@ -29,7 +29,7 @@ const INFO = {
 } as const satisfies CheckInfo;
 
 /** A store's role and term in a Region. Immutable. */
-interface Standing {
+interface Leadership {
   readonly leads: boolean;
   readonly term: number;
   /** True if the store has synced its timestamps for this term. */
@@ -47,10 +47,10 @@ interface Stamp {
 /** The most attempts of one request that are tracked at once. A client would have more in flight only if it retried without waiting. */
 const ATTEMPTS_KEPT = 16;
 
-const NOBODY: Standing = { leads: false, term: 0, synced: false };
+const NOBODY: Leadership = { leads: false, term: 0, synced: false };
 
 class StampedUnderLeadership extends CheckBase {
-  private readonly standings: PeerColumn<Standing>;
+  private readonly leaderships: PeerColumn<Leadership>;
   /**
    * For each write request: the timestamps given to its attempts that have not entered a Raft log, each with the store's Raft role at that
    * time.
@@ -61,34 +61,35 @@ class StampedUnderLeadership extends CheckBase {
 
   constructor({ rows }: SharedCheckState) {
     super(INFO);
-    this.standings = rows.byPeer(INFO.id);
+    this.leaderships = rows.byPeer(INFO.id);
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     const { event } = record;
     switch (event.kind) {
       case 'raft.role-changed': {
-        const before = this.standing(event.region, event.store);
+        const before = this.leadershipOf(event.region, event.store);
         const leads = event.role === 'leader';
         const stays = leads && before.leads && before.term === event.term;
-        if (!stays) this.standings.set(event.region, event.store, { leads, term: event.term, synced: false });
+        if (!stays)
+          this.leaderships.set(event.region, event.store, { leads, term: event.term, synced: false });
         return;
       }
       case 'ts.synced':
       case 'ts.led': {
-        const standing = this.standing(event.region, event.store);
-        if (standing.leads && standing.term === event.term)
-          this.standings.set(event.region, event.store, { ...standing, synced: true });
+        const leadership = this.leadershipOf(event.region, event.store);
+        if (leadership.leads && leadership.term === event.term)
+          this.leaderships.set(event.region, event.store, { ...leadership, synced: true });
         return;
       }
       case 'region.destroyed':
-        this.standings.delete(event.region, event.store);
+        this.leaderships.delete(event.region, event.store);
         return;
       case 'raw.stamped':
       case 'raw.locked': {
         // Skip `raw.stamped` for a write with a memory lock: it took its first timestamp for that lock, which was recorded at `raw.locked`.
         if (event.kind === 'raw.stamped' && event.lockFree !== true) return;
-        const { leads, synced, term } = this.standing(event.region, event.store);
+        const { leads, synced, term } = this.leadershipOf(event.region, event.store);
         const stamp: Stamp = { store: event.store, ts: event.ts, leads, synced, term };
         const others = this.stamps.get(event.request);
         this.stamps.set(event.request, others?.concat(stamp).slice(-ATTEMPTS_KEPT) ?? [stamp]);
@@ -104,8 +105,8 @@ class StampedUnderLeadership extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): StampedUnderLeadership {
-    const copy = new StampedUnderLeadership(basis);
+  clone(shared: SharedCheckState): StampedUnderLeadership {
+    const copy = new StampedUnderLeadership(shared);
     copy.evaluations = this.evaluations;
     copy.stamps = new InFlightMap(this.stamps);
     copy.judged = this.judged;
@@ -132,8 +133,8 @@ class StampedUnderLeadership extends CheckBase {
     if (says !== null) report(this.violation(record, event.region, event.store, says));
   }
 
-  private standing(region: RegionId, store: StoreId): Standing {
-    return this.standings.get(region, store) ?? NOBODY;
+  private leadershipOf(region: RegionId, store: StoreId): Leadership {
+    return this.leaderships.get(region, store) ?? NOBODY;
   }
 }
 
@@ -151,5 +152,5 @@ function fault(
 
 export const stampedUnderLeadershipCheck: CheckSpec = {
   ...INFO,
-  create: (basis) => new StampedUnderLeadership(basis),
+  create: (shared) => new StampedUnderLeadership(shared),
 };

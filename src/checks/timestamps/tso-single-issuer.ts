@@ -13,18 +13,18 @@ const INFO = {
 } as const satisfies CheckInfo;
 
 /** One term of a PD member as leader, identified by the etcd revision of its election. */
-interface Reign {
+interface LeaderTerm {
   readonly revision: number;
   readonly pd: ProcessId;
 }
 
-const NOBODY: Reign = { revision: -1, pd: '' };
+const NOBODY: LeaderTerm = { revision: -1, pd: '' };
 
 class TsoSingleIssuer extends CheckBase {
   /** By PD member: the etcd revision of its newest election. */
   private elected = new Map<ProcessId, number>();
   /** By cluster: the newest PD leader that has granted a timestamp. */
-  private newest = new Map<ClusterName, Reign>();
+  private newest = new Map<ClusterName, LeaderTerm>();
 
   constructor() {
     super(INFO);

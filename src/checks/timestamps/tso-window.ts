@@ -49,8 +49,8 @@ class TsoWindow extends CheckBase {
   private onSaved(event: EventOf<'tso.window-saved'>, record: TraceRecord, report: ReportViolation): void {
     const bounds = this.bounds.get(event.cluster) ?? [];
     const mine: Bound = { revision: event.revision, savedMs: event.savedMs, pd: event.pd };
-    const at = bounds.findIndex((bound) => bound.revision > mine.revision);
-    const place = at === -1 ? bounds.length : at;
+    const index = bounds.findIndex((bound) => bound.revision > mine.revision);
+    const place = index === -1 ? bounds.length : index;
     const pairs = [
       [bounds[place - 1], mine],
       [mine, bounds[place]],

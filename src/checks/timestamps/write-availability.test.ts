@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Ts } from '../../model/ts.ts';
 import { runCheck, TraceBuilder } from '../testing.ts';
 import { writeAvailabilityCheck } from './write-availability.ts';
-import { SharedCheckState } from '../basis/shared-state.ts';
+import { SharedCheckState } from '../shared/shared-state.ts';
 import { CONFIG } from '../../systems/testing/capture-cluster.ts';
 
 class Trace extends TraceBuilder {

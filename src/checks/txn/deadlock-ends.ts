@@ -57,7 +57,7 @@ class DeadlockEnds extends CheckBase {
   private optimistic = new Map<number, Ts>();
   private waitsOf = new Map<Ts, readonly Wait[]>();
   /** The active faults and the stopped processes. */
-  private troubles: readonly string[] = [];
+  private faults: readonly string[] = [];
   private recoveredAt: SimTime = 0;
 
   /**
@@ -93,7 +93,7 @@ class DeadlockEnds extends CheckBase {
         return;
       case 'fault.began':
       case 'fault.healed':
-        this.onTrouble(`fault ${event.id}`, event.kind === 'fault.began', at);
+        this.onFault(`fault ${event.id}`, event.kind === 'fault.began', at);
         return;
       case 'raft.role-changed':
         this.waitsOf.clear();
@@ -101,15 +101,15 @@ class DeadlockEnds extends CheckBase {
       // A lost or delayed message counts as a fault too: a new connection opens only a while after its link is back.
       case 'net.waiting':
       case 'net.dropped':
-        this.onTrouble('', false, at);
+        this.onFault('', false, at);
         return;
       case 'process.crashed':
       case 'process.paused':
-        this.onTrouble(event.process, true, at);
+        this.onFault(event.process, true, at);
         return;
       case 'process.started':
       case 'process.resumed':
-        this.onTrouble(event.process, false, at);
+        this.onFault(event.process, false, at);
     }
   }
 
@@ -118,15 +118,15 @@ class DeadlockEnds extends CheckBase {
     copy.evaluations = this.evaluations;
     copy.optimistic = new Map(this.optimistic);
     copy.waitsOf = new Map(this.waitsOf);
-    copy.troubles = this.troubles;
+    copy.faults = this.faults;
     copy.recoveredAt = this.recoveredAt;
     return copy;
   }
 
-  private onTrouble(id: string, holds: boolean, at: SimTime): void {
+  private onFault(id: string, holds: boolean, at: SimTime): void {
     // The processes that start at time 0 are not recovering from anything.
     if (at > 0) this.recoveredAt = at + RECOVERY_ELECTIONS * this.electionUs;
-    this.troubles = [...this.troubles.filter((each) => each !== id), ...(holds ? [id] : [])];
+    this.faults = [...this.faults.filter((each) => each !== id), ...(holds ? [id] : [])];
     this.waitsOf.clear();
   }
 
@@ -139,7 +139,7 @@ class DeadlockEnds extends CheckBase {
     report: ReportViolation,
   ): void {
     const { at } = record;
-    if (this.troubles.length > 0 || at < this.recoveredAt || this.boundUs === Infinity) return;
+    if (this.faults.length > 0 || at < this.recoveredAt || this.boundUs === Infinity) return;
     const all = this.waitsOf.get(startTs) ?? [];
     const before = all.find((each) => each.key === key && each.holderTs === holderTs);
     const wait = { key, holderTs, isPessimistic, since: before?.since ?? at, until: at };

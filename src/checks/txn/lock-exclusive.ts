@@ -4,10 +4,10 @@ import { rangeContains } from '../../model/region.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
-import { RangeMap } from '../basis/range-map.ts';
-import type { RegionColumn } from '../basis/region-state-table.ts';
-import { storeName } from '../basis/store-name.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
+import { RangeMap } from '../shared/range-map.ts';
+import type { RegionColumn } from '../shared/region-state-table.ts';
+import { storeName } from '../shared/store-name.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
@@ -42,7 +42,7 @@ interface Held {
   readonly region: RegionId;
   readonly kept: 'memory' | 'proposed' | 'committed';
   /** The store to which the leader that holds this lock is transferring its leadership; 0 for none. */
-  readonly heir: StoreId;
+  readonly transferee: StoreId;
 }
 
 interface Known extends KeyRange {
@@ -60,13 +60,13 @@ class LockExclusive extends CheckBase {
   private leaders = new RangeMap<StoreId>();
   private readonly regions: RegionColumn<Known>;
 
-  constructor(private readonly basis: SharedCheckState) {
-    super(INFO, basis.txns);
-    this.regions = basis.rows.byRegion(INFO.id);
+  constructor(private readonly shared: SharedCheckState) {
+    super(INFO, shared.txns);
+    this.regions = shared.rows.byRegion(INFO.id);
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
-    this.basis.txns.observe(record, (step) => {
+    this.shared.txns.observe(record, (step) => {
       if (step.kind === 'txn.lock-proposed') this.advance(step, 'proposed', 'committed');
     });
     const { event } = record;
@@ -94,13 +94,14 @@ class LockExclusive extends CheckBase {
         if (event.role === 'leader') this.onElected(event);
         else if (this.regions.get(event.region)?.leader === event.store)
           this.excuse(
-            ({ store, region, heir }) => store === event.store && region === event.region && heir === 0,
+            ({ store, region, transferee }) =>
+              store === event.store && region === event.region && transferee === 0,
           );
         return;
       case 'raft.transfer-started':
         for (const [key, lock] of this.held)
           if (lock.store === event.store && this.isIn(key, event.region))
-            this.held.set(key, { ...lock, heir: event.to });
+            this.held.set(key, { ...lock, transferee: event.to });
         return;
       case 'process.crashed':
         this.excuse(({ store }) => `store-${store}` === storeName(event.process));
@@ -111,8 +112,8 @@ class LockExclusive extends CheckBase {
     }
   }
 
-  clone(basis: SharedCheckState): LockExclusive {
-    const copy = new LockExclusive(basis);
+  clone(shared: SharedCheckState): LockExclusive {
+    const copy = new LockExclusive(shared);
     copy.evaluations = this.evaluations;
     copy.held = new Map(this.held);
     copy.leaders = this.leaders.clone();
@@ -129,7 +130,7 @@ class LockExclusive extends CheckBase {
       store,
       region,
       kept: event.kept === 'log' ? 'proposed' : 'memory',
-      heir: 0,
+      transferee: 0,
     });
   }
 
@@ -144,7 +145,7 @@ class LockExclusive extends CheckBase {
   }
 
   private leads({ key, store }: Claim): boolean {
-    return this.leaders.at(encodeRawKey(key)) === store;
+    return this.leaders.get(encodeRawKey(key)) === store;
   }
 
   private release({ key, startTs }: { readonly key: string; readonly startTs: Ts }): void {
@@ -179,8 +180,9 @@ class LockExclusive extends CheckBase {
     for (const [key, lock] of this.held) {
       if (!this.isIn(key, region)) continue;
       // The first leader of a Region created by a split inherits the in-memory locks of its own store.
-      const isKept = lock.kept === 'committed' || store === (known.leader === 0 ? lock.store : lock.heir);
-      if (isKept) this.held.set(key, { ...lock, store, region, heir: 0 });
+      const isKept =
+        lock.kept === 'committed' || store === (known.leader === 0 ? lock.store : lock.transferee);
+      if (isKept) this.held.set(key, { ...lock, store, region, transferee: 0 });
       else this.held.delete(key);
     }
   }
@@ -191,4 +193,4 @@ class LockExclusive extends CheckBase {
   }
 }
 
-export const lockExclusiveCheck: CheckSpec = { ...INFO, create: (basis) => new LockExclusive(basis) };
+export const lockExclusiveCheck: CheckSpec = { ...INFO, create: (shared) => new LockExclusive(shared) };

@@ -1,10 +1,10 @@
 import type { RegionId } from '../../model/ids.ts';
 import type { EventOf } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
-import { shortValuePair } from '../basis/short-value.ts';
-import type { AppliedTxnTracker } from '../basis/applied-txns.ts';
-import type { FirstApplyOfWrite } from '../basis/applied-writes.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
+import { shortValuePair } from '../shared/short-value.ts';
+import type { AppliedTxnTracker } from '../shared/applied-txns.ts';
+import type { FirstApplyOfWrite } from '../shared/applied-writes.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
 
@@ -108,8 +108,8 @@ class OldValue extends CheckBase {
   ): boolean {
     const { store, region, key, oldValue } = sent;
     const { versions } = this.keys.get(key) ?? NEW_KEY;
-    const at = versions.findIndex(isOwn);
-    const [before, own] = [versions[at - 1], versions[at]];
+    const index = versions.findIndex(isOwn);
+    const [before, own] = [versions[index - 1], versions[index]];
     if (own === undefined) return false;
     if (before === undefined || own.ts <= this.collectedTo) return true;
     this.evaluations++;

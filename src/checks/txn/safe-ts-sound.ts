@@ -4,11 +4,11 @@ import { rangeContains } from '../../model/region.ts';
 import type { KeyRange } from '../../model/region.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { AppliedTxnTracker } from '../basis/applied-txns.ts';
-import type { FirstApplyOfWrite } from '../basis/applied-writes.ts';
+import type { AppliedTxnTracker } from '../shared/applied-txns.ts';
+import type { FirstApplyOfWrite } from '../shared/applied-writes.ts';
 
 const INFO = {
   id: 'safe-ts-sound',

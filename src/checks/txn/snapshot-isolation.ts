@@ -6,11 +6,11 @@ import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { physicalMs, TS_ZERO } from '../../model/ts.ts';
 import type { Caveat } from '../../model/verdict.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
-import { shortValuePair } from '../basis/short-value.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
+import { shortValuePair } from '../shared/short-value.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { AppliedTxnTracker } from '../basis/applied-txns.ts';
+import type { AppliedTxnTracker } from '../shared/applied-txns.ts';
 
 const INFO = {
   id: 'snapshot-isolation',

@@ -6,12 +6,12 @@ import { isRecordKey } from '../../model/record-key.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import type { Ts } from '../../model/ts.ts';
-import type { SharedCheckState } from '../basis/shared-state.ts';
+import type { SharedCheckState } from '../shared/shared-state.ts';
 import type { CheckInfo, CheckSpec, CheckedRecord, ReportViolation } from '../check.ts';
 import { CheckBase } from '../check.ts';
-import type { AppliedTxnTracker, TxnProposal } from '../basis/applied-txns.ts';
-import type { FirstApplyOfWrite } from '../basis/applied-writes.ts';
-import type { ReplicatedTables } from '../basis/replicated-tables.ts';
+import type { AppliedTxnTracker, TxnProposal } from '../shared/applied-txns.ts';
+import type { FirstApplyOfWrite } from '../shared/applied-writes.ts';
+import type { ReplicatedTables } from '../shared/replicated-tables.ts';
 
 const INFO = {
   id: 'txn-atomicity',
@@ -46,7 +46,7 @@ interface Txn {
   /** The transaction's commit ts; 0 until a key is committed or the client is told of the commit. */
   readonly commitTs: Ts;
   /** The client that was told that the transaction committed; null if none was. */
-  readonly told: ProcessId | null;
+  readonly ackedTo: ProcessId | null;
   /** The client that was told that the transaction failed; null if none was. */
   readonly refused: ProcessId | null;
 }
@@ -65,7 +65,7 @@ class TxnAtomicity extends CheckBase {
   /** `cuts` has the encoded keys at which a changefeed's span begins or ends inside a table. */
   constructor(
     private readonly steps: AppliedTxnTracker,
-    private readonly owed: ReplicatedTables,
+    private readonly replicated: ReplicatedTables,
     private cuts: readonly string[],
   ) {
     super(INFO, steps);
@@ -74,7 +74,7 @@ class TxnAtomicity extends CheckBase {
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
     this.steps.observe(record, (step, applied) => this.onStep(step, applied, report));
     const { event } = record;
-    if (event.kind === 'txn.committed') this.onTold(event, record, report);
+    if (event.kind === 'txn.committed') this.onCommitAcked(event, record, report);
     else if (event.kind === 'txn.aborted') this.onAborted(event, record, report);
     else if (event.kind === 'run.drained') this.onDrained(record, report);
     else if (event.kind === 'span.table-state') this.onSpan(event.span);
@@ -82,8 +82,8 @@ class TxnAtomicity extends CheckBase {
       this.inFlashback = event.kind === 'recovery.began' && event.way === 'flashback';
   }
 
-  clone({ txns, owed }: SharedCheckState): TxnAtomicity {
-    const copy = new TxnAtomicity(txns, owed, this.cuts);
+  clone({ txns, replicated }: SharedCheckState): TxnAtomicity {
+    const copy = new TxnAtomicity(txns, replicated, this.cuts);
     copy.inFlashback = this.inFlashback;
     copy.evaluations = this.evaluations;
     copy.txns = new Map(this.txns);
@@ -127,7 +127,7 @@ class TxnAtomicity extends CheckBase {
       const [first] = before.committed;
       const says: ViolationStatement =
         first === undefined
-          ? ['txn-atomicity.told-other-ts', before.told ?? '', step.startTs, before.commitTs, step.ts]
+          ? ['txn-atomicity.told-other-ts', before.ackedTo ?? '', step.startTs, before.commitTs, step.ts]
           : ['txn-atomicity.two-commits', step.startTs, step.key, step.ts, first, before.commitTs];
       report(this.violation(applied, step.region, step.store, says));
     }
@@ -176,18 +176,18 @@ class TxnAtomicity extends CheckBase {
     report(this.violation(applied, step.region, step.store, says));
   }
 
-  private onTold(event: EventOf<'txn.committed'>, record: TraceRecord, report: ReportViolation): void {
+  private onCommitAcked(event: EventOf<'txn.committed'>, record: TraceRecord, report: ReportViolation): void {
     const txn = this.txnOf(clusterOf(event.client), event.startTs);
     this.evaluations++;
-    this.set({ ...txn, told: event.client, commitTs: event.commitTs });
+    this.set({ ...txn, ackedTo: event.client, commitTs: event.commitTs });
     const undone = txn.rolledBack[0];
     const other = txn.commitTs > 0 && txn.commitTs !== event.commitTs;
     if (undone === undefined && !other) return;
-    const told = [event.client, event.startTs, event.commitTs] as const;
+    const ack = [event.client, event.startTs, event.commitTs] as const;
     const says: ViolationStatement =
       undone === undefined
-        ? ['txn-atomicity.told-other-ts', ...told, txn.commitTs]
-        : ['txn-atomicity.told-too-much', ...told, undone];
+        ? ['txn-atomicity.told-other-ts', ...ack, txn.commitTs]
+        : ['txn-atomicity.told-too-much', ...ack, undone];
     report(this.violation(record, 0, 0, says));
   }
 
@@ -210,12 +210,12 @@ class TxnAtomicity extends CheckBase {
    */
   private onDrained(record: TraceRecord, report: ReportViolation): void {
     for (const txn of this.txns.values()) {
-      if (txn.told === null) continue;
+      if (txn.ackedTo === null) continue;
       this.evaluations++;
       const missing = txn.keys.find(
         (key) =>
           !txn.committed.includes(key) &&
-          (txn.rolledBack.includes(key) || !this.owed.nobodyOwes(key, txn.commitTs)),
+          (txn.rolledBack.includes(key) || !this.replicated.nobodyOwes(key, txn.commitTs)),
       );
       if (missing === undefined) continue;
       const says = ['txn-atomicity.never-committed', txn.startTs, txn.commitTs, missing] as const;
@@ -233,7 +233,7 @@ class TxnAtomicity extends CheckBase {
         committed: [],
         rolledBack: [],
         commitTs: 0 as Ts,
-        told: null,
+        ackedTo: null,
         refused: null,
       }
     );
@@ -250,10 +250,10 @@ function nameOf(cluster: ClusterName, startTs: Ts): string {
 
 export const txnAtomicityCheck: CheckSpec = {
   ...INFO,
-  create: ({ txns, owed, changefeeds }) =>
+  create: ({ txns, replicated, changefeeds }) =>
     new TxnAtomicity(
       txns,
-      owed,
+      replicated,
       changefeeds.flatMap(({ splitKeys = [] }) => splitKeys.map(encodeRawKey)),
     ),
 };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { CheckSpec } from '../check.ts';
 import { bankSumCheck } from './bank-sum.ts';
-import { SharedCheckState } from '../basis/shared-state.ts';
+import { SharedCheckState } from '../shared/shared-state.ts';
 import { snapshotIsolationCheck } from './snapshot-isolation.ts';
 import { TraceBuilder, runCheck } from '../testing.ts';
 import { txnAtomicityCheck } from './txn-atomicity.ts';
@@ -37,8 +37,8 @@ test('half a transaction is found, whichever half comes first', () => {
 test('two commit timestamps of one transaction are found', () => {
   const trace = both(started()).commitKey('t1_r0', 10, 20).commitKey('t1_r1', 10, 21);
   expect(words(txnAtomicityCheck, trace)[0]).toContain('but t1_r0 at');
-  const told = both(started()).txnCommitted(10, 20, ['t1_r0', 't1_r1']).commitKey('t1_r0', 10, 21);
-  expect(words(txnAtomicityCheck, told)[0]).toMatch(/^client-1 was told .* but it is at/);
+  const ack = both(started()).txnCommitted(10, 20, ['t1_r0', 't1_r1']).commitKey('t1_r0', 10, 21);
+  expect(words(txnAtomicityCheck, ack)[0]).toMatch(/^client-1 was told .* but it is at/);
 });
 
 test('what a client was told is committed must be, everywhere', () => {
@@ -93,15 +93,15 @@ test.each([
 ])('a lock may stay in the accounts only if no changefeed reads them: %s', (rule, violations) => {
   const trace = both(started()).commitKey('t1_r0', 10, 20).txnCommitted(10, 20, ['t1_r0', 't1_r1']);
   const filtered = () => {
-    const basis = new SharedCheckState();
-    basis.owed.observe({
+    const shared = new SharedCheckState();
+    shared.replicated.observe({
       kind: 'ddl.followed',
       changefeed: 'cf-1',
       startKey: '',
       endKey: '',
       filter: [rule],
     });
-    return basis;
+    return shared;
   };
   expect(runCheck(txnAtomicityCheck, trace.add({ kind: 'run.drained' }), filtered).words).toHaveLength(
     violations,

@@ -32,14 +32,13 @@ const SEEK_BENCH_S = 600;
 const RUNS_MIN = 3;
 const RUNS_MAX = 101;
 
-type Measure = (runs: number, io: Io, parts: CliDependencies) => Promise<Result<readonly BenchFigure[]>>;
+type Measure = (runs: number, io: Io, deps: CliDependencies) => Promise<Result<readonly BenchFigure[]>>;
 
 /** The benchmarks that run when none is named. Add a new one here and in `ABOUT`. */
 const BENCHES: Readonly<Record<string, Measure>> = {
-  'first-light': (runs, io, parts) =>
-    scenarioBench('first-light', systemTourBenchScenario(), runs, io, parts),
-  large: (runs, io, parts) => scenarioBench('large', largeBenchScenario(), runs, io, parts),
-  writes: (runs, io, parts) => scenarioBench('writes', writesBenchScenario(), runs, io, parts),
+  'first-light': (runs, io, deps) => scenarioBench('first-light', systemTourBenchScenario(), runs, io, deps),
+  large: (runs, io, deps) => scenarioBench('large', largeBenchScenario(), runs, io, deps),
+  writes: (runs, io, deps) => scenarioBench('writes', writesBenchScenario(), runs, io, deps),
   raft: raftBench,
 };
 /**
@@ -50,11 +49,11 @@ const CALIBRATION = 'calibration';
 /** The name of the benchmark of seeking back in time. It takes minutes, so it runs only when named. */
 const SEEK = 'seek';
 
-type Study = (json: boolean, io: Io, parts: CliDependencies, runs: number) => Promise<Result<number>>;
+type Study = (json: boolean, io: Io, deps: CliDependencies, runs: number) => Promise<Result<number>>;
 
 /** The benchmarks that print a table of their own, mostly in simulated time. They run only when named. */
 const STUDIES: Readonly<Record<string, Study>> = {
-  overhead: (json, io, parts, runs) => benchOverhead(runs, json, io, parts),
+  overhead: (json, io, deps, runs) => benchOverhead(runs, json, io, deps),
   failover: benchFailover,
   blame: benchBlameAccuracy,
   replication: benchReplication,
@@ -138,7 +137,7 @@ function onlyForHunt(flag: Flag): Flag {
  * Runs `raftide bench`, which measures how fast this machine runs Raftide. Each rate is also given relative to a fixed loop of integer
  * work, so that results from different machines can be compared.
  */
-async function benchCommand(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
+async function benchCommand(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
   const chosen = args.positional[0];
   const only = BENCH_NAMES.find((name) => name === chosen);
   if (chosen !== undefined && only === undefined)
@@ -150,7 +149,7 @@ async function benchCommand(args: Args, io: Io, parts: CliDependencies): Promise
   );
   if (foreign !== undefined)
     return fail(`bench: ${foreign} is ${only === HUNT ? 'not' : 'only'} for bench hunt`);
-  if (only === HUNT) return benchHunt(args, io, parts);
+  if (only === HUNT) return benchHunt(args, io, deps);
   if (args.positional.length > 1)
     return fail(`bench: too much: ${JSON.stringify(args.positional.at(-1))}; it takes one benchmark`);
   const size = readSize(args);
@@ -158,20 +157,20 @@ async function benchCommand(args: Args, io: Io, parts: CliDependencies): Promise
   const { runs, seconds } = size.value;
 
   const study = STUDIES[only ?? ''];
-  if (study !== undefined) return study(args.has('--json'), io, parts, runs);
+  if (study !== undefined) return study(args.has('--json'), io, deps, runs);
   const calibration = median(Array.from({ length: runs }, () => calibrate(io.now)));
   const figures: BenchFigure[] = [{ name: CALIBRATION, value: calibration, unit: 'million steps/s' }];
   for (const [name, measure] of Object.entries(BENCHES)) {
     if (only !== undefined && only !== name) continue;
     io.err(`measuring ${name} …\n`);
-    const measured = await measure(runs, io, parts);
+    const measured = await measure(runs, io, deps);
     if (!measured.ok) return measured;
     figures.push(...measured.value);
   }
-  if (only === INSPECT) figures.push(...benchInspect(runs, io, parts));
+  if (only === INSPECT) figures.push(...benchInspect(runs, io, deps));
   if (only === PLANS) figures.push(...benchPlans(io));
   if (only === SEEK) {
-    const measured = await parts.benchSeek(io.now, seconds, (words) => io.err(`${words}\n`));
+    const measured = await deps.benchSeek(io.now, seconds, (words) => io.err(`${words}\n`));
     if (!measured.ok) return measured;
     figures.push(...measured.value);
   }
@@ -218,11 +217,11 @@ function figuresText(figures: readonly BenchFigure[], runs: number, calibration:
 async function raftBench(
   runs: number,
   _: Io,
-  parts: CliDependencies,
+  deps: CliDependencies,
 ): Promise<Result<readonly BenchFigure[]>> {
   const figures: BenchFigure[] = [];
   for (const row of RAFT_BENCHES) {
-    const figure = await parts.inFreshThread({ kind: 'raft-bench', row, runs });
+    const figure = await deps.inFreshThread({ kind: 'raft-bench', row, runs });
     if (figure !== null) figures.push(figure);
   }
   return ok(figures);
@@ -233,9 +232,9 @@ async function scenarioBench(
   scenario: ScenarioDoc,
   runs: number,
   io: Io,
-  parts: CliDependencies,
+  deps: CliDependencies,
 ): Promise<Result<readonly BenchFigure[]>> {
-  const reports = await repeat(scenario, runs, io, parts);
+  const reports = await repeat(scenario, runs, io, deps);
   if (!reports.ok) return reports;
   const rate = (of: (report: Report) => number) =>
     median(reports.value.map((report) => of(report) / (Math.max(1, report.wallMs ?? 1) / 1_000)));
@@ -256,12 +255,12 @@ async function repeat(
   scenario: ScenarioDoc,
   runs: number,
   io: Io,
-  parts: CliDependencies,
+  deps: CliDependencies,
 ): Promise<Result<readonly Report[]>> {
   const reports: Report[] = [];
   // The first run compiles the code and is not counted.
   for (let i = 0; i <= runs; i++) {
-    const report = await runScenario(scenario, parts, io, { progress: false });
+    const report = await runScenario(scenario, deps, io, { progress: false });
     if (!report.ok) return report;
     const first = reports[0];
     if (first !== undefined && first.fingerprint !== report.value.fingerprint) {

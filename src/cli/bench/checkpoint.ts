@@ -37,7 +37,7 @@ const RHYTHMS = [
 ];
 
 function run(
-  parts: Engines,
+  deps: Engines,
   rowUs: number,
   untilUs: number,
   changes: Partial<StreamingSpec> = {},
@@ -48,7 +48,7 @@ function run(
     COMMIT_SCOPES.map((scope) => streamingClusterSpec(views, { id: scope, scope, ...changes })),
     { id: 'bench-checkpoint', title: '', shows: '', untilUs, commands },
   );
-  const built = parts.createEngine(scenario, { history: false, checks: [] });
+  const built = deps.createEngine(scenario, { history: false, checks: [] });
   if (!built.ok) throw new AssertionError(built.error);
   const times = COMMIT_SCOPES.map((scope) => new BarrierTimes(scope, rich.name));
   built.value.onRecord = (record) => times.forEach((each) => each.observe(record));
@@ -60,11 +60,11 @@ function run(
  * For each checkpoint scope, measures how stale the materialized views get and how much log is kept while one view is overloaded. A second
  * run measures the restart after that view's actor fails.
  */
-export function compareCheckpointScopes(parts: Engines) {
-  const failed = run(parts, OVERLOADED_US, FAILS_AT_US + US_PER_S, {}, [
+export function compareCheckpointScopes(deps: Engines) {
+  const failed = run(deps, OVERLOADED_US, FAILS_AT_US + US_PER_S, {}, [
     { at: FAILS_AT_US, do: 'failActor', view: levels.name },
   ]).reports;
-  return run(parts, OVERLOADED_US, COMPARED_US).reports.map(({ scope, views, logKeptBytes }, i) => {
+  return run(deps, OVERLOADED_US, COMPARED_US).reports.map(({ scope, views, logKeptBytes }, i) => {
     const age = (of: { readonly name: string }) =>
       views.find(({ name }) => name === of.name)?.lagMs?.p50 ?? NaN;
     const restart = failed[i]?.restarts[0];
@@ -88,10 +88,10 @@ export function compareCheckpointScopes(parts: Engines) {
  * Predicts a materialized view's mean staleness at other barrier intervals and checkpoint frequencies, and measures it for comparison. The
  * prediction uses the stage durations of a run with one checkpoint per second.
  */
-export function predictViewStaleness(parts: Engines, seconds = PREDICTED_S) {
-  const base = run(parts, BUSY_US, seconds * US_PER_S).times;
+export function predictViewStaleness(deps: Engines, seconds = PREDICTED_S) {
+  const base = run(deps, BUSY_US, seconds * US_PER_S).times;
   return RHYTHMS.flatMap((rhythm) => {
-    const { times } = run(parts, BUSY_US, seconds * US_PER_S, rhythm);
+    const { times } = run(deps, BUSY_US, seconds * US_PER_S, rhythm);
     return base.map(({ terms }, i) => {
       const predictedUs =
         terms.pathUs +
@@ -112,10 +112,10 @@ export function predictViewStaleness(parts: Engines, seconds = PREDICTED_S) {
   });
 }
 
-export async function benchCheckpoint(json: boolean, io: Io, parts: Engines): Promise<Result<number>> {
+export async function benchCheckpoint(json: boolean, io: Io, deps: Engines): Promise<Result<number>> {
   io.err('measuring four scopes …\n');
-  const scopes = compareCheckpointScopes(parts);
-  const predictions = predictViewStaleness(parts);
+  const scopes = compareCheckpointScopes(deps);
+  const predictions = predictViewStaleness(deps);
   const agrees = predictions.every(({ offPercent }) => Math.abs(offPercent) <= TOLERANCE_PERCENT);
   const ms = (us: number) => (us / US_PER_MS).toFixed(1);
   const sections = [

@@ -42,7 +42,7 @@ const RULE_WIDTH = Math.max(...GUARDED.map((id) => id.length));
  * `bench hunt`: runs a hunt with each rule switched off in turn. A row is printed as soon as it is known, since all together take about an
  * hour of CPU.
  */
-export async function benchHunt(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
+export async function benchHunt(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
   const chosen = [...new Set(args.positional.slice(1))];
   const unknown = chosen.find((id) => !GUARDED.includes(id));
   if (unknown !== undefined)
@@ -51,13 +51,13 @@ export async function benchHunt(args: Args, io: Io, parts: CliDependencies): Pro
     );
   const plan = readSearchFlags(args);
   if (!plan.ok) return plan;
-  const jobs = readJobsFlag(args.value('--jobs'), parts.cpus);
+  const jobs = readJobsFlag(args.value('--jobs'), deps.cpus);
   if (!jobs.ok) return jobs;
   const json = args.has('--json');
   const print = async (line: string) => (json ? io.err(`${line}\n`) : io.out(`${line}\n`));
 
   const rows: Row[] = [];
-  const pool = new HuntThreadPool(parts.startThread, jobs.value);
+  const pool = new HuntThreadPool(deps.startThread, jobs.value);
   try {
     await print(lineOf('rule', 'runs', 'events', 'steps', 'found by'));
     for (const rule of chosen.length > 0 ? chosen : GUARDED) {

@@ -14,7 +14,7 @@ import type { BenchFigure, CliDependencies } from '../dependencies.ts';
 import { median } from './stats.ts';
 
 /** `bench inspect`: times the import of a large cluster, from its text to its findings, and to the end of its first simulated second. */
-export function benchInspect(runs: number, io: Io, parts: CliDependencies): readonly BenchFigure[] {
+export function benchInspect(runs: number, io: Io, deps: CliDependencies): readonly BenchFigure[] {
   const measure = (regions: number, use: (imported: ImportedCluster) => unknown): number => {
     const sketch = randomSyntheticCluster(regions, 1);
     const texts = [pdCtlStoreOutput(sketch), pdCtlRegionOutput(sketch)];
@@ -32,7 +32,7 @@ export function benchInspect(runs: number, io: Io, parts: CliDependencies): read
     return plan.value;
   };
   const simulate = (imported: ImportedCluster): void => {
-    const engine = parts.createEngine(must(scenarioOfImportedCluster(imported).scenario, 'a scenario'), {
+    const engine = deps.createEngine(must(scenarioOfImportedCluster(imported).scenario, 'a scenario'), {
       history: false,
     });
     if (!engine.ok) throw new AssertionError(engine.error);

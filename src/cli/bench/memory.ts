@@ -45,7 +45,7 @@ export function extremeScenario(seed: number): ScenarioDoc {
   );
   const isBank = 'accounts' in load;
   const sink = any(null, isBank ? any(...SINKS) : SINKS[0]);
-  const trouble = any<object | null>(
+  const problem = any<object | null>(
     null,
     { do: 'pause', process: 'store-2' },
     { do: 'kill', process: 'store-3' },
@@ -81,7 +81,7 @@ export function extremeScenario(seed: number): ScenarioDoc {
       startAtUs: any(0, 200_000),
       ...load,
     })),
-    commands: trouble === null ? [] : [{ at: 20_000, ...trouble }],
+    commands: problem === null ? [] : [{ at: 20_000, ...problem }],
   });
   return must(scenario.ok ? scenario.value : null, `a document (${scenario.ok ? '' : scenario.error})`);
 }

@@ -86,10 +86,10 @@ export function sampleOverhead(
   setup: OverheadSetup,
   seed: number,
   windowUs: number,
-  parts: Pick<CliDependencies, 'createEngine'>,
+  deps: Pick<CliDependencies, 'createEngine'>,
 ): Result<OverheadMetrics> {
   const runUs = WARM_UP_US + windowUs;
-  const built = parts.createEngine(overheadScenario(setup, seed, runUs), { history: false, checks: [] });
+  const built = deps.createEngine(overheadScenario(setup, seed, runUs), { history: false, checks: [] });
   if (!built.ok) return built;
   const engine = built.value;
   const writesUs: number[] = [];

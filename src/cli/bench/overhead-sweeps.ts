@@ -88,7 +88,7 @@ export function measureCurve(
 export function overheadSweeps(
   seeds: number,
   io: Io,
-  parts: CliDependencies,
+  deps: CliDependencies,
 ): Result<readonly OverheadSweep[]> {
   const known = new Map<string, OverheadMetrics>();
   const figuresOf = (setup: OverheadSetup): Result<OverheadMetrics> => {
@@ -98,7 +98,7 @@ export function overheadSweeps(
     const windowUs = Math.max(WINDOW_MIN_US, Math.floor(THREAD_TIME_US / setup.threads));
     const runs: OverheadMetrics[] = [];
     for (let seed = 1; seed <= seeds; seed++) {
-      const run = sampleOverhead(setup, seed, windowUs, parts);
+      const run = sampleOverhead(setup, seed, windowUs, deps);
       if (!run.ok) return run;
       runs.push(run.value);
     }

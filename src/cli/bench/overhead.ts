@@ -38,7 +38,7 @@ export async function benchOverhead(
   seeds: number,
   json: boolean,
   io: Io,
-  parts: CliDependencies,
+  deps: CliDependencies,
 ): Promise<Result<number>> {
   const rows: Row[] = [];
   for (const build of CDC_OVERHEAD_VARIANTS) {
@@ -46,7 +46,7 @@ export async function benchOverhead(
     for (let seed = 1; seed <= seeds; seed++) {
       io.err(`measuring ${VARIANT_LABELS[build]}, seed ${seed} of ${seeds} …\n`);
       const scenario = overheadScenario({ build, threads: CLIENT_THREADS }, seed, RUN_US);
-      const report = await runScenario(scenario, parts, io, { progress: false });
+      const report = await runScenario(scenario, deps, io, { progress: false });
       if (!report.ok) return report;
       if (!report.value.ok) return fail(`${VARIANT_LABELS[build]}, seed ${seed}: a check was violated`);
       runs.push(figuresOf(report.value));
@@ -54,7 +54,7 @@ export async function benchOverhead(
     const figures = medianMetrics(runs);
     rows.push({ build, ...compareWithBaseline(figures, rows[0] ?? figures) });
   }
-  const sweeps = overheadSweeps(seeds, io, parts);
+  const sweeps = overheadSweeps(seeds, io, deps);
   if (!sweeps.ok) return sweeps;
   if (json) {
     const goals = { goalPercent: OVERHEAD_GOAL_PERCENT, claimPercent: CLAIM_PERCENT };

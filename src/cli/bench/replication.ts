@@ -132,7 +132,7 @@ export function compareReplicationModes(
 export async function benchReplication(
   json: boolean,
   io: Io,
-  parts: CliDependencies,
+  deps: CliDependencies,
 ): Promise<Result<number>> {
   const standard = BENCH_REPLICA_PLACEMENTS[STANDARD_PLACEMENT] as ReplicaPlacement;
   const wanted: readonly { placement: ReplicaPlacement; valueBytes: number; mode?: Mode }[] = [
@@ -148,7 +148,7 @@ export async function benchReplication(
     io.err(`measuring ${placement.name}, ${valueBytes} B, ${other} …\n`);
     const reports: Report[] = [];
     for (const mode of ['leader', other] as const) {
-      const report = await runScenario(placementScenario(placement, mode, valueBytes, 1), parts, io, {
+      const report = await runScenario(placementScenario(placement, mode, valueBytes, 1), deps, io, {
         progress: false,
       });
       if (!report.ok) return report;

@@ -50,8 +50,8 @@ export const benchTransactions = scaleBench(() => [
 ]);
 
 function scaleBench(cases: () => readonly [Case, ...Case[]]) {
-  return (json: boolean, io: Io, parts: CliDependencies, runs: number) =>
-    compared(cases(), json, io, parts, runs);
+  return (json: boolean, io: Io, deps: CliDependencies, runs: number) =>
+    compared(cases(), json, io, deps, runs);
 }
 
 /** Measures the CPU time of each case, and prints a table that compares each with the one before. */
@@ -59,14 +59,14 @@ async function compared(
   cases: readonly [Case, ...Case[]],
   json: boolean,
   io: Io,
-  parts: CliDependencies,
+  deps: CliDependencies,
   runs: number,
 ): Promise<Result<number>> {
   // Keep one engine alive. Otherwise V8 would collect the shapes of its classes, and with them all compiled code, so no round would be
   // warm.
-  const kept = playedTo(cases[0][1].untilUs, cases[0][1], parts);
+  const kept = playedTo(cases[0][1].untilUs, cases[0][1], deps);
   // The first round compiles the code and is not counted.
-  const [, ...rounds] = Array.from({ length: runs + 1 }, () => cases.map((each) => cpuMsPerS(each, parts)));
+  const [, ...rounds] = Array.from({ length: runs + 1 }, () => cases.map((each) => cpuMsPerS(each, deps)));
   assert(kept.ended, 'an engine outlives the rounds');
   const rows = cases.map(([name], i) => {
     const ratios = rounds.map((round) => (round[i] ?? 0) / (round[i - 1] ?? 1));
@@ -93,17 +93,17 @@ async function compared(
   return ok(0);
 }
 
-function cpuMsPerS([, scenario, fromUs = SETTLED_US]: Case, parts: CliDependencies): number {
+function cpuMsPerS([, scenario, fromUs = SETTLED_US]: Case, deps: CliDependencies): number {
   // Collect the previous run's garbage first, so that it is not measured.
   collectGarbage();
-  const engine = playedTo(fromUs, scenario, parts);
+  const engine = playedTo(fromUs, scenario, deps);
   const before = cpuMs();
   engine.advance(scenario.untilUs);
   return ((cpuMs() - before) * US_PER_S) / (scenario.untilUs - fromUs);
 }
 
-function playedTo(at: number, scenario: ScenarioDoc, parts: CliDependencies) {
-  const built = parts.createEngine(scenario, { history: false });
+function playedTo(at: number, scenario: ScenarioDoc, deps: CliDependencies) {
+  const built = deps.createEngine(scenario, { history: false });
   const engine = must(built.ok ? built.value : null, 'an engine');
   engine.advance(at);
   return engine;

@@ -49,11 +49,11 @@ export async function benchSeek(
   must(engine.fingerprint === fingerprint ? true : null, 'the same run after a thousand seeks');
   tookMs.sort((a, b) => a - b);
   const perSecond = (bytes: number): number => bytes / 1e6 / seconds;
-  const at = (percent: number): number => tookMs[Math.ceil((tookMs.length * percent) / 100) - 1] ?? 0;
+  const percentile = (percent: number): number => tookMs[Math.ceil((tookMs.length * percent) / 100) - 1] ?? 0;
   return ok([
-    { name: 'seek: p50', value: at(50), unit: 'ms' },
-    { name: 'seek: p99', value: at(99), unit: 'ms' },
-    { name: 'seek: slowest', value: at(100), unit: 'ms' },
+    { name: 'seek: p50', value: percentile(50), unit: 'ms' },
+    { name: 'seek: p99', value: percentile(99), unit: 'ms' },
+    { name: 'seek: slowest', value: percentile(100), unit: 'ms' },
     { name: 'seek: history', value: perSecond(heapBytes - bare.value.heapBytes), unit: 'MB/simulated s' },
     { name: 'seek: run without history', value: perSecond(bare.value.heapBytes), unit: 'MB/simulated s' },
     { name: 'seek: keyframes', value: perSecond(keyframes.bytes), unit: 'MB/simulated s' },

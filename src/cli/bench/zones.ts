@@ -108,9 +108,9 @@ function blindUs(engine: HeadlessEngine, regions: readonly number[], untilUs: nu
 export function measureZoneTableCost(
   home: Home,
   regions: number,
-  parts: Pick<CliDependencies, 'createEngine'>,
+  deps: Pick<CliDependencies, 'createEngine'>,
 ): Result<Row> {
-  const built = parts.createEngine(zonesScenario(home, regions), { history: false, checks: [] });
+  const built = deps.createEngine(zonesScenario(home, regions), { history: false, checks: [] });
   if (!built.ok) return built;
   const engine = built.value;
   engine.advance(CALM_US);
@@ -134,12 +134,12 @@ export function measureZoneTableCost(
   });
 }
 
-export async function benchZones(json: boolean, io: Io, parts: CliDependencies): Promise<Result<number>> {
+export async function benchZones(json: boolean, io: Io, deps: CliDependencies): Promise<Result<number>> {
   const rows: Row[] = [];
   for (const regions of SIZES)
     for (const home of HOMES) {
       io.err(`measuring ${regions} Regions, zones in each ${home} …\n`);
-      const row = measureZoneTableCost(home, regions, parts);
+      const row = measureZoneTableCost(home, regions, deps);
       if (!row.ok) return row;
       rows.push(row.value);
     }

@@ -88,10 +88,10 @@ export const HUNT_COMMAND: CliCommand = {
 };
 
 /** Searches for a run that fails, and prints the few commands that reproduce the failure. */
-async function huntCommand(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
+async function huntCommand(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
   const plan = await readPlan(args, io);
   if (!plan.ok) return plan;
-  const jobs = readJobsFlag(args.value('--jobs'), wantsSchedulerJob(args) ? 1 : parts.cpus);
+  const jobs = readJobsFlag(args.value('--jobs'), wantsSchedulerJob(args) ? 1 : deps.cpus);
   if (!jobs.ok) return jobs;
 
   const cpu = readCpu(args);
@@ -130,7 +130,7 @@ async function huntCommand(args: Args, io: Io, parts: CliDependencies): Promise<
     limitS === null ? tried.events / plan.value.budget : cpuS() / limitS;
   const progress = new ProgressLine(io, io.errIsTerminal || args.has('--progress'));
   const stop = new AbortController();
-  const pool = new HuntThreadPool(parts.startThread, jobs.value, stop.signal);
+  const pool = new HuntThreadPool(deps.startThread, jobs.value, stop.signal);
   let interrupted = 0;
   const release = io.onInterrupt?.((code) => {
     interrupted = code;

@@ -118,10 +118,12 @@ export async function huntReport(
 
 async function foundOf(
   find: FailingTrial,
-  { scenario, finding, print, noticed }: FailingRun,
+  { scenario, finding, linkFingerprint, noticed }: FailingRun,
   address: string,
 ): Promise<FailureSummary> {
-  const link = await writeAddress(runAddress(scenario, { at: finding.seenAt, selection: null }, print));
+  const link = await writeAddress(
+    runAddress(scenario, { at: finding.seenAt, selection: null }, linkFingerprint),
+  );
   return {
     link: link.ok ? `${address}${link.value}` : link.error,
     check: finding.check,

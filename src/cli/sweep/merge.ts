@@ -16,7 +16,7 @@ import { exitCodeOfSweep, failureText, summaryText } from './text.ts';
  */
 const FILE_BYTES = 256 * 1_048_576;
 
-interface Piece {
+interface ShardReport {
   /** The report's file, with its line number if the file has several reports. */
   readonly name: string;
   readonly report: SweepReport;
@@ -32,18 +32,18 @@ export async function mergeShardReports(
   if (paths.length === 0) return fail('sweep merge: expected the files that `sweep --json` wrote');
   const files = await readLargeFiles(paths, { fileBytes: FILE_BYTES, heapBytes }, io);
   if (!files.ok) return files;
-  const pieces: Piece[] = [];
+  const shardReports: ShardReport[] = [];
   for (const { name, bytes } of files.value) {
-    const read = piecesIn(name === '-' ? 'standard input' : name, decodeText(bytes));
+    const read = shardReportsIn(name === '-' ? 'standard input' : name, decodeText(bytes));
     if (!read.ok) return read;
-    for (const piece of read.value) pieces.push(piece);
+    for (const shardReport of read.value) shardReports.push(shardReport);
   }
-  const from = pieces.reduce((least, { report }) => Math.min(least, report.coverage.from), Infinity);
-  const problem = foreign(pieces) ?? gapOrOverlap(pieces, from);
+  const from = shardReports.reduce((least, { report }) => Math.min(least, report.coverage.from), Infinity);
+  const problem = foreign(shardReports) ?? gapOrOverlap(shardReports, from);
   if (problem !== null) return fail(`sweep merge: ${problem}`);
   const totals = new SweepTotals();
-  for (const { report } of pieces) totals.add(report);
-  const { report: first } = must(pieces[0], 'a report');
+  for (const { report } of shardReports) totals.add(report);
+  const { report: first } = must(shardReports[0], 'a report');
   const coverage = {
     ...first.coverage,
     from,
@@ -61,17 +61,17 @@ export async function mergeShardReports(
 }
 
 /** Parses a file of shard reports: either one JSON report in any layout, or one report on each line. */
-function piecesIn(path: string, text: string): Result<Piece[]> {
+function shardReportsIn(path: string, text: string): Result<ShardReport[]> {
   if (text.trim() === '') return fail(`${path}: is empty, expected what \`sweep --json\` prints`);
   const whole = parsed(text);
   const values = whole === undefined ? text.trim().split('\n').map(parsed) : [whole];
-  const pieces: Piece[] = [];
+  const shardReports: ShardReport[] = [];
   for (const [i, value] of values.entries()) {
     const name = values.length === 1 ? path : `${path}, line ${i + 1}`;
     if (!isReport(value)) return fail(`${name}: is not a report of \`sweep --json\` with its coverage`);
-    pieces.push({ name, report: value });
+    shardReports.push({ name, report: value });
   }
-  return ok(pieces);
+  return ok(shardReports);
 }
 
 function parsed(text: string): unknown {
@@ -98,10 +98,10 @@ function identityOf({ scenario, nemesis, mix, coverage }: SweepReport): Readonly
   };
 }
 
-function foreign(pieces: readonly Piece[]): string | null {
-  const first = must(pieces[0], 'a report');
+function foreign(shardReports: readonly ShardReport[]): string | null {
+  const first = must(shardReports[0], 'a report');
   const wanted = identityOf(first.report);
-  for (const { name, report } of pieces) {
+  for (const { name, report } of shardReports) {
     for (const [what, value] of Object.entries(identityOf(report))) {
       const [one, other] = [JSON.stringify(wanted[what]), JSON.stringify(value)];
       if (one !== other)
@@ -115,20 +115,22 @@ function foreign(pieces: readonly Piece[]): string | null {
  * Returns an error message unless the reports cover every seed exactly once. An interrupted shard counts together with the report that
  * continues it.
  */
-function gapOrOverlap(pieces: readonly Piece[], from: number): string | null {
-  const { to, shard } = must(pieces[0], 'a report').report.coverage;
-  const startOf = ({ report: { coverage } }: Piece) => firstSeedOfShard(coverage.from, coverage.shard);
-  const lastOf = new Map<number, Piece>();
-  for (const piece of pieces.toSorted((a, b) => startOf(a) - startOf(b) || a.report.seeds - b.report.seeds)) {
-    const { coverage } = piece.report;
+function gapOrOverlap(shardReports: readonly ShardReport[], from: number): string | null {
+  const { to, shard } = must(shardReports[0], 'a report').report.coverage;
+  const startOf = ({ report: { coverage } }: ShardReport) => firstSeedOfShard(coverage.from, coverage.shard);
+  const lastOf = new Map<number, ShardReport>();
+  for (const shardReport of shardReports.toSorted(
+    (a, b) => startOf(a) - startOf(b) || a.report.seeds - b.report.seeds,
+  )) {
+    const { coverage } = shardReport.report;
     const { index } = coverage.shard;
     const last = lastOf.get(index);
     const expected = last === undefined ? firstSeedOfShard(from, coverage.shard) : last.report.coverage.next;
-    if (expected === null || startOf(piece) < expected)
-      return `shard ${index}/${shard.of} is repeated: ${last?.name} and ${piece.name} overlap`;
-    if (startOf(piece) > expected)
-      return `shard ${index}/${shard.of} lacks its seeds in ${expected}..${coverage.from - 1}, before those of ${piece.name}`;
-    lastOf.set(index, piece);
+    if (expected === null || startOf(shardReport) < expected)
+      return `shard ${index}/${shard.of} is repeated: ${last?.name} and ${shardReport.name} overlap`;
+    if (startOf(shardReport) > expected)
+      return `shard ${index}/${shard.of} lacks its seeds in ${expected}..${coverage.from - 1}, before those of ${shardReport.name}`;
+    lastOf.set(index, shardReport);
   }
   for (const [index, { name, report }] of lastOf) {
     const { next } = report.coverage;

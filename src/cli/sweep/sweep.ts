@@ -66,7 +66,7 @@ export interface SweepPlan extends SweepRequest {
 }
 
 /** Runs one scenario with many seeds, and prints each failure as a link that replays it. */
-async function sweep(args: Args, io: Io, parts: CliDependencies): Promise<Result<number>> {
+async function sweep(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
   const [first, ...rest] = args.positional;
   if (first === 'merge') {
     const flag = Object.keys(SWEEP_FLAGS).find(
@@ -74,18 +74,18 @@ async function sweep(args: Args, io: Io, parts: CliDependencies): Promise<Result
     );
     if (flag !== undefined)
       return fail(`sweep merge: no flag ${flag} here; there are only --json and --strict`);
-    return mergeShardReports(rest, args, io, parts.heapBytes);
+    return mergeShardReports(rest, args, io, deps.heapBytes);
   }
   if (rest.length > 0) return fail(`sweep: too much: ${JSON.stringify(rest.at(-1))}; it takes one scenario`);
   const printing = wantsSchedulerJob(args);
   // A printed job defaults to one thread per shard, because a scheduler distributes those best.
-  const plan = await readPlan(args, io, parts, printing ? 1 : parts.cpus);
+  const plan = await readPlan(args, io, deps, printing ? 1 : deps.cpus);
   if (!plan.ok) return plan;
   if (printing) return printSchedulerJob(workOf(plan.value, args), args, io);
   const stop = new AbortController();
   const release = io.onInterrupt?.((code) => stop.abort(code));
   try {
-    return await runSweep(plan.value, args, io, parts, release === undefined ? undefined : stop.signal);
+    return await runSweep(plan.value, args, io, deps, release === undefined ? undefined : stop.signal);
   } finally {
     release?.();
   }
@@ -94,7 +94,7 @@ async function sweep(args: Args, io: Io, parts: CliDependencies): Promise<Result
 async function readPlan(
   args: Args,
   io: Io,
-  parts: CliDependencies,
+  deps: CliDependencies,
   threads: number,
 ): Promise<Result<SweepPlan>> {
   const text = args.value('--seeds');
@@ -107,7 +107,7 @@ async function readPlan(
   if (!shard.ok) return shard;
   const jobs = readJobsFlag(args.value('--jobs'), threads);
   if (!jobs.ok) return jobs;
-  const checks = readChecksFlag(args.value('--checks'), parts.checks);
+  const checks = readChecksFlag(args.value('--checks'), deps.checks);
   if (!checks.ok) return checks;
   const source = await loadScenario(args.positional[0] ?? '', args, io);
   if (!source.ok) return source;
@@ -125,7 +125,7 @@ async function runSweep(
   plan: SweepPlan,
   args: Args,
   io: Io,
-  parts: CliDependencies,
+  deps: CliDependencies,
   stop: AbortSignal | undefined,
 ): Promise<Result<number>> {
   const { from, to, shard, options } = plan;
@@ -153,7 +153,7 @@ async function runSweep(
     counter.show(totals.seeds, totals.failures.length);
     return !io.outIsClosed();
   };
-  await parts.runTasks(sweepTasks(plan), plan.jobs, onAnswer, stop);
+  await deps.runTasks(sweepTasks(plan), plan.jobs, onAnswer, stop);
   counter.clear();
   if (problem !== null) return fail(problem);
   const report = sweepReport(plan, totals, build);

@@ -36,11 +36,11 @@ export function scenarioPlacementRules(
   const runs: { readonly rule: PlacementRule; readonly index: number; readonly from: number; to: number }[] =
     [];
   let open: typeof runs = [];
-  for (const [at, { representative }] of groups.entries()) {
+  for (const [position, { representative }] of groups.entries()) {
     open = rulesOf(representative).map((rule, index) => {
       const run = open[index]?.rule === rule ? open[index] : undefined;
-      if (run !== undefined) return Object.assign(run, { to: at });
-      const begun = { rule, index, from: at, to: at };
+      if (run !== undefined) return Object.assign(run, { to: position });
+      const begun = { rule, index, from: position, to: position };
       runs.push(begun);
       return begun;
     });

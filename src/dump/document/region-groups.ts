@@ -49,7 +49,7 @@ export function groupRegions(
       alone: regions.length,
       groupSize: 1,
     };
-  const alone = standingOut(imported, limit, dying);
+  const alone = notableRegions(imported, limit, dying);
   // Reserve two simulated Regions for each real Region that stays ungrouped: one for itself, and one because it may split a group in two.
   const groupSize = Math.ceil((regions.length - alone.size) / (limit - 2 * alone.size));
   const runs: [Region, ...Region[]][] = [];
@@ -67,7 +67,7 @@ export function groupRegions(
  * already unavailable, depend on one zone, or have more traffic than an average group. Each of these kinds gets at most a twentieth of
  * `limit`.
  */
-function standingOut(imported: ImportedCluster, limit: number, dying: readonly number[]): Set<Region> {
+function notableRegions(imported: ImportedCluster, limit: number, dying: readonly number[]): Set<Region> {
   const { regions } = imported;
   const groupFlow = sum(regions, flowOf) / limit;
   const needsZoneOf = (region: Region, voter: number): boolean =>
@@ -109,11 +109,11 @@ function arranged(runs: readonly RegionGroup['members'][], all: readonly Region[
     for (const store of [...voters, ...learners]) list.push([`holds ${store}`, mib / meanMib]);
     return list;
   };
-  const owed = new Map<string, number>();
+  const pending = new Map<string, number>();
   return runs.map((members) => {
     for (const member of members)
       for (const [what, share] of shares(member, 1, member.written, member.read, member.mib))
-        addCount(owed, what, share);
+        addCount(pending, what, share);
     const totals = [
       members.length,
       sum(members, ({ written }) => written),
@@ -122,9 +122,9 @@ function arranged(runs: readonly RegionGroup['members'][], all: readonly Region[
     ] as const;
     // How much the squared error of the stores' load shares falls if this Region represents the group.
     const gain = (member: Region): number =>
-      sum(shares(member, ...totals), ([what, share]) => share * (2 * (owed.get(what) ?? 0) - share));
+      sum(shares(member, ...totals), ([what, share]) => share * (2 * (pending.get(what) ?? 0) - share));
     const representative = maxBy(members, gain) ?? members[0];
-    for (const [what, share] of shares(representative, ...totals)) addCount(owed, what, -share);
+    for (const [what, share] of shares(representative, ...totals)) addCount(pending, what, -share);
     return { members, representative };
   });
 }

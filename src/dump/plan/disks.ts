@@ -24,7 +24,7 @@ export interface ClusterUsage {
 export type DiskUsageGuess = 'all' | 'none';
 
 /** A store with less than this share of the average data has mostly logs on its disk, so its disk usage says nothing about compression. */
-const TELLING_SHARE = 0.1;
+const RELEVANT_SHARE = 0.1;
 
 export function clusterUsageOf(imported: ImportedCluster, guess: DiskUsageGuess): ClusterUsage {
   const sizes = new Map<number, number>();
@@ -53,17 +53,17 @@ export function clusterUsageOf(imported: ImportedCluster, guess: DiskUsageGuess)
       onDisk: (disk?.usedMib ?? 0) / mib,
     };
   });
-  const telling = [false, true].flatMap((engine) => {
+  const relevant = [false, true].flatMap((engine) => {
     const alike = stores.filter((store) => store.isTiflash === engine && store.mib > 0);
-    const leastMib = (TELLING_SHARE * sum(alike, ({ mib }) => mib)) / alike.length;
+    const leastMib = (RELEVANT_SHARE * sum(alike, ({ mib }) => mib)) / alike.length;
     return alike.filter(({ disk, mib }) => disk !== null && mib >= leastMib);
   });
   const unmeasured = { onDisk: guess === 'all' ? 1 : 0, isGuessed: true };
   const byStore = stores.map((store): [number, StoreUsage] => {
     // A new or nearly empty store is assumed to compress like the least compressed store of its zone, or else of the cluster.
-    const alike = telling.filter((other) => other.isTiflash === store.isTiflash);
+    const alike = relevant.filter((other) => other.isTiflash === store.isTiflash);
     const near = alike.filter(({ zone }) => zone === store.zone);
-    const model = telling.includes(store)
+    const model = relevant.includes(store)
       ? store
       : maxBy(near.length > 0 ? near : alike, ({ onDisk }) => onDisk);
     const { onDisk, isGuessed } = model ?? unmeasured;
@@ -72,7 +72,7 @@ export function clusterUsageOf(imported: ImportedCluster, guess: DiskUsageGuess)
       { mib: store.mib, replicas: counts.get(store.id) ?? 0, disk: store.disk, onDisk, isGuessed },
     ];
   });
-  const ratios = telling.filter((store) => !store.isTiflash).map(({ onDisk }) => onDisk);
+  const ratios = relevant.filter((store) => !store.isTiflash).map(({ onDisk }) => onDisk);
   return {
     byStore: new Map(byStore),
     inSnapshot: Math.min(1, ...(ratios.length > 0 ? ratios : [unmeasured.onDisk])),

@@ -125,7 +125,8 @@ function unused({ stores, changed, imported, isBalanced }: ClusterChangePlan): C
   );
   const demands = changed.rules.flatMap(({ constraints = [] }) => constraints);
   const unmet = demands.find(
-    (demand) => demand.key !== 'engine' && unwanted.some((store) => !meetsConstraints(store, [demand])),
+    (constraint) =>
+      constraint.key !== 'engine' && unwanted.some((store) => !meetsConstraints(store, [constraint])),
   );
   const others = idsOf(empty).filter((id) => !reserved.includes(id) && !idsOf(unwanted).includes(id));
   const staying = (ids: readonly number[], why: Sentence): ClusterFact | false =>

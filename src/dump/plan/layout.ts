@@ -135,10 +135,10 @@ export class ReplicaLayout {
   /** Replaces a Region's replicas. If the leader is gone, the first follower that is expected to respond becomes the leader. */
   set(placed: PlannedRegion, copies: readonly PlannedReplica[]): void {
     const hasLeader = copies.some(({ role }) => role === 'leader');
-    const heir = hasLeader
+    const candidate = hasLeader
       ? undefined
       : copies.find(({ role, staysSilent }) => role === 'follower' && !staysSilent);
-    placed.copies = copies.map((copy) => (copy === heir ? { ...copy, role: 'leader' } : copy));
+    placed.copies = copies.map((copy) => (copy === candidate ? { ...copy, role: 'leader' } : copy));
     placed.fit = null;
     recordZoneLossRisks(placed, placed.copies);
   }

@@ -108,20 +108,20 @@ function changeRole(
     );
     return true;
   };
-  const transferTo = (heir: PlannedReplica): true =>
+  const transferTo = (candidate: PlannedReplica): true =>
     setRoles((copy) => {
-      if (copy === heir) return 'leader';
+      if (copy === candidate) return 'leader';
       return copy.role === 'leader' ? 'follower' : copy.role;
     });
   if (wrong.role === 'leader') {
-    const heir = placed.copies.find(
+    const candidate = placed.copies.find(
       (copy) =>
         copy.role === 'follower' &&
         !copy.site.isLost &&
         !copy.staysSilent &&
         allowsLeader(placed.rules, copy),
     );
-    return heir !== undefined && transferTo(heir);
+    return candidate !== undefined && transferTo(candidate);
   }
   if (wrong.role === 'follower' && rule.role === 'leader') return transferTo(wrong);
   const otherRole = wrong.role === 'learner' ? 'follower' : 'learner';

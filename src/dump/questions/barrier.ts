@@ -50,13 +50,13 @@ export function stuckBarrierFacts({ actors }: ImportedCluster): ClusterFact[] {
 function workOf({ id, spans }: StreamActor) {
   const epoch = spans.find(({ name }) => name.startsWith('Epoch'));
   // Take the last leaf of the await-tree, because a subtask is printed below the executor that waits for it.
-  const at = spans.findLastIndex(
+  const index = spans.findLastIndex(
     ({ name, indent }, i) => (spans[i + 1]?.indent ?? 0) <= indent && !WAITS_FOR_OTHERS.test(name),
   );
-  const leaf = spans[at];
+  const leaf = spans[index];
   if (epoch === undefined || leaf === undefined) return null;
   let owner = leaf;
-  for (const span of spans.slice(0, at).reverse())
+  for (const span of spans.slice(0, index).reverse())
     if (!EXECUTOR.test(owner.name) && span.indent < owner.indent) owner = span;
   const executor = EXECUTOR.exec(owner.name)?.[0] ?? leaf.name;
   return { id, epoch: Number(/\d+/.exec(epoch.name)?.[0] ?? 0), ms: epoch.ms, executor, call: leaf.name };

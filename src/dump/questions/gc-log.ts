@@ -25,14 +25,14 @@ export function gcLogFacts(imported: ImportedCluster): ConditionalList<ClusterFa
     line: LogLine,
     says: Sentence,
     more: ConditionalList<Sentence>,
-    evidence: LoggedProblemStatus,
+    status: LoggedProblemStatus,
     state: ClusterFact['state'],
   ) =>
     adjustFactForLogAge(
       makeFact(state, says, more, { symptom: 'gc' }),
       line.atMs,
       imported,
-      evidence,
+      status,
       ROUNDS_MS,
     );
   const untilRound = ({ atMs }: LogLine): LoggedProblemStatus =>
@@ -53,16 +53,16 @@ export function gcLogFacts(imported: ImportedCluster): ConditionalList<ClusterFa
     const ms = tsoPhysicalMs(tso) ?? 0;
     const ageMs = Math.max(0, (line.atMs ?? ms) - ms);
     const isSession = line.kind === 'gc-session' || blockerdesc.includes('MinStartTS');
-    const evidence = ofBlocker(ms, isSession);
-    if (isSession) return tell(line, ['gc.session', ms, ageMs], [['gc.find-session', tso]], evidence, 'risk');
+    const status = ofBlocker(ms, isSession);
+    if (isSession) return tell(line, ['gc.session', ms, ageMs], [['gc.find-session', tso]], status, 'risk');
     const service = /BarrierID: \\?"([^"\\]+)/.exec(blockerdesc)?.[1];
-    if (service !== undefined) return tell(line, ['gc.holder', service, ms], [], evidence, 'risk');
+    if (service !== undefined) return tell(line, ['gc.holder', service, ms], [], status, 'risk');
     if (line.kind === 'gc-blocked' && blockerdesc === '')
-      return tell(line, ['gc.skipped'], [['gc.stays', ms]], evidence, 'note');
+      return tell(line, ['gc.skipped'], [['gc.stays', ms]], status, 'note');
     const which: Sentence | false = !imported.whole.has('service-gc-safepoint') && ['gc.which-service'];
-    return tell(line, ['gc.service', ms, ageMs], [which], evidence, 'risk');
+    return tell(line, ['gc.service', ms, ageMs], [which], status, 'risk');
   });
-  const troubles = [
+  const problems = [
     ...blocked,
     // TiDB also logs a skipped GC round when a session or a service blocks GC, so report a skipped round only if nothing blocks GC.
     ...(blocked.length > 0 ? [] : last('gc-skipped')).map((line) => {
@@ -83,12 +83,12 @@ export function gcLogFacts(imported: ImportedCluster): ConditionalList<ClusterFa
   ];
   const ageMs = (round?.atMs ?? 0) - (roundMs ?? 0);
   return [
-    ...troubles,
+    ...problems,
     round !== undefined &&
       makeFact(
         'note',
         ['gc.round', round.atMs ?? 0, roundMs ?? 0],
-        [ageMs > OLD_SAFE_POINT_MS && troubles.length === 0 && ['gc.old', ageMs]],
+        [ageMs > OLD_SAFE_POINT_MS && problems.length === 0 && ['gc.old', ageMs]],
       ),
     ...newestLogLines('gc-lost', ['changefeed'], imported).map((line) => lost(line, imported)),
   ];

@@ -29,12 +29,12 @@ import { downgradeUnprovenFacts } from './unproven.ts';
 import { logWarningFacts } from './warnings.ts';
 
 /**
- * Options for computing the findings of a topic. With `isTroubleOnly`, a topic may skip costly findings that can be neither broken nor a
+ * Options for computing the findings of a topic. With `isAboutProblems`, a topic may skip costly findings that can be neither broken nor a
  * risk.
  */
 interface Asking {
   readonly usdPerGb: number;
-  readonly isTroubleOnly: boolean;
+  readonly isAboutProblems: boolean;
 }
 
 /** The functions that compute the findings about an imported cluster, by topic, the most important first. */
@@ -47,8 +47,8 @@ const TOPICS = {
     partialStoreListFact(imported),
   ],
   offline: offlineStoreFacts,
-  loss: (imported: ImportedCluster, { isTroubleOnly }: Asking) =>
-    adjustForDrAutoSync(storeAndZoneLossFacts(imported, isTroubleOnly), imported),
+  loss: (imported: ImportedCluster, { isAboutProblems }: Asking) =>
+    adjustForDrAutoSync(storeAndZoneLossFacts(imported, isAboutProblems), imported),
   placement: placementFacts,
   listed: partialRegionListFacts,
   lag: lagFacts,
@@ -59,9 +59,10 @@ const TOPICS = {
   leaders: leaderFacts,
   hot: hotSpotFacts,
   operators: pdOperatorFacts,
-  merges: (imported: ImportedCluster, { isTroubleOnly }: Asking) => regionMergeFacts(imported, isTroubleOnly),
-  traffic: (imported: ImportedCluster, { usdPerGb, isTroubleOnly }: Asking) =>
-    isTroubleOnly ? [] : trafficFacts(imported, usdPerGb),
+  merges: (imported: ImportedCluster, { isAboutProblems }: Asking) =>
+    regionMergeFacts(imported, isAboutProblems),
+  traffic: (imported: ImportedCluster, { usdPerGb, isAboutProblems }: Asking) =>
+    isAboutProblems ? [] : trafficFacts(imported, usdPerGb),
   warnings: logWarningFacts,
 };
 
@@ -95,12 +96,12 @@ export function diagnoseCluster(
   usdPerGb = USD_PER_GB,
   topics = ALL_TOPICS,
 ): ClusterFindings {
-  return answers(imported, topics, { usdPerGb, isTroubleOnly: false });
+  return answers(imported, topics, { usdPerGb, isAboutProblems: false });
 }
 
 /** Returns only the findings that are broken or a risk, and the undecided ones about health and about store or zone failures. */
 export function diagnoseProblemsOnly(imported: ImportedCluster): ClusterFindings {
-  const all = answers(imported, ALL_TOPICS, { usdPerGb: 0, isTroubleOnly: true });
+  const all = answers(imported, ALL_TOPICS, { usdPerGb: 0, isAboutProblems: true });
   const sections = all.sections.flatMap(({ topic, facts }) => {
     const kept = facts.filter(
       ({ state }) =>

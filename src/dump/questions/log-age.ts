@@ -17,13 +17,13 @@ export function adjustFactForLogAge(
   found: ClusterFact | false,
   atMs: number | null,
   { latestMs }: ImportedCluster,
-  evidence: LoggedProblemStatus = null,
+  status: LoggedProblemStatus = null,
   repeatMs = REPEAT_MS,
 ): ClusterFact | false {
   if (found === false || atMs === null) return found;
   const ms = (latestMs ?? atMs) - atMs;
-  if (evidence === 'over' || (evidence === null && ms > repeatMs)) {
-    const says = evidence === 'over' ? (['log.over', atMs] as const) : (['log.earlier', atMs, ms] as const);
+  if (status === 'over' || (status === null && ms > repeatMs)) {
+    const says = status === 'over' ? (['log.over', atMs] as const) : (['log.earlier', atMs, ms] as const);
     return { ...found, state: 'note', says, more: [found.says, ...found.more] };
   }
   return ms > MINUTE ? { ...found, more: [...found.more, ['log.at', atMs]] } : found;

@@ -76,7 +76,7 @@ function causeOf(own: readonly Store[], imported: ImportedCluster): Sentence | f
   const levels = isListed
     ? unique(imported.rules.flatMap(({ locationLabels = [] }) => locationLabels))
     : imported.labels;
-  const isTold = levels.some((label) => {
+  const isReported = levels.some((label) => {
     const values = unique(own.map(({ labels }) => labels.get(label)?.toLowerCase()));
     return (
       values.length === 1 &&
@@ -84,5 +84,5 @@ function causeOf(own: readonly Store[], imported: ImportedCluster): Sentence | f
       (label !== imported.zoneLabel || imported.zones.size > 1)
     );
   });
-  return !isTold && ['loss.host-label'];
+  return !isReported && ['loss.host-label'];
 }

@@ -16,7 +16,7 @@ const PAIRS_MAX = 100;
 /** Returns facts on which Regions stop and which leaders move when stores fail, from each Region's own voters. */
 export function storeAndZoneLossFacts(
   imported: ImportedCluster,
-  isTroubleOnly = false,
+  isAboutProblems = false,
 ): ConditionalList<ClusterFact> {
   const working = imported.regions.filter((region) => hasMajority(region, imported));
   const isWhole = imported.whole.has('region');
@@ -34,7 +34,7 @@ export function storeAndZoneLossFacts(
   const anyStore = machines.every(({ state }) => state === 'fine') && makeFact('fine', ['all.any-store']);
   const few = imported.regions.length <= DESCRIBED_REGIONS_MAX ? working : [];
   const facts = isWhole
-    ? [...zones, ...machines, fragile || anyStore, !isTroubleOnly && pairLoss(working, imported)]
+    ? [...zones, ...machines, fragile || anyStore, !isAboutProblems && pairLoss(working, imported)]
     : [
         ...zones,
         ...machines,

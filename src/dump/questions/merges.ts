@@ -20,11 +20,11 @@ function switchedOffBy({ mergeLimit, mergeMib }: ImportedCluster['settings']): s
 /** Returns facts on why small Regions have not been merged. */
 export function regionMergeFacts(
   imported: ImportedCluster,
-  isTroubleOnly = false,
+  isAboutProblems = false,
 ): ConditionalList<ClusterFact> {
   const { settings, whole } = imported;
   const off = switchedOffBy(settings);
-  const small = (isTroubleOnly ? [] : mergeVerdicts(imported)).filter(
+  const small = (isAboutProblems ? [] : mergeVerdicts(imported)).filter(
     ({ region }) => isEmpty(region) || (region.mib > 0 && isSmallEnoughToMerge(region, settings)),
   );
   const empty = idsOf(imported.regions.filter(isEmpty));

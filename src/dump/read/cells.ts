@@ -49,7 +49,7 @@ export function parseTableCellsInPlace(
   rows: readonly JsonFields[],
   forms: CellFormats,
   placeOf: (row: JsonFields, index: number) => CellLocation,
-  into: ParsedText,
+  parsed: ParsedText,
   hasSemicolons = false,
 ): void {
   const changes: [JsonFields, string, Json | undefined][] = [];
@@ -65,7 +65,7 @@ export function parseTableCellsInPlace(
       const { value, expected } = NUMERIC.includes(form)
         ? figureOf(given, form, notationOfRows)
         : outcome(wordOf(given, form), form);
-      if (expected !== undefined) reportBadCell(into, placeOf(row, i), name, expected, given);
+      if (expected !== undefined) reportBadCell(parsed, placeOf(row, i), name, expected, given);
       if (value !== given) changes.push([row, name, value]);
     }
   // Write the parsed values back last, because the number notation is inferred from the original text of all cells.

@@ -11,7 +11,7 @@ const SETTINGS: readonly (readonly [CellFormat, RegExp])[] = [
 ];
 
 /** Normalizes the values of settings to PD's spelling. A setting that cannot be parsed is reported and removed, so that its default applies. */
-export function normalizePdSettings(config: Map<string, string>, into: ParsedText): void {
+export function normalizePdSettings(config: Map<string, string>, parsed: ParsedText): void {
   const row: JsonFields = {};
   const forms = new Map<string, CellFormat>();
   for (const [name, value] of config) {
@@ -20,7 +20,7 @@ export function normalizePdSettings(config: Map<string, string>, into: ParsedTex
     forms.set(name, form);
     row[name] = value;
   }
-  parseTableCellsInPlace([row], forms, () => null, into);
+  parseTableCellsInPlace([row], forms, () => null, parsed);
   for (const [name, value] of Object.entries(row))
     if (value === undefined || typeof value === 'object') config.delete(name);
     else config.set(name, String(value));

@@ -46,13 +46,13 @@ class Brackets {
  */
 export function parseGrepOutput(
   text: string,
-  at: number,
+  offset: number,
   isSaid: boolean,
 ): { rows: JsonFields[]; end: number } | null {
   const rows: JsonFields[] = [{}];
   const brackets = new Brackets();
   let isSure = isSaid;
-  let end = at;
+  let end = offset;
   for (let count = 0; end < text.length; count++) {
     const next = text.indexOf('\n', end);
     const line = text.slice(end, next < 0 ? text.length : next).trim();

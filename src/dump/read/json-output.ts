@@ -12,7 +12,7 @@ import { readStores } from './stores.ts';
 
 /** The context in which a JSON value was pasted. */
 export interface PastedJsonContext {
-  readonly into: ParsedText;
+  readonly parsed: ParsedText;
   /** The command line above the JSON value; '' if none was pasted. */
   readonly command: string;
   /** How many Regions were streamed out of the JSON value while it was parsed. */
@@ -33,7 +33,7 @@ const SAFE_POINT_FORMS = cellFormatsOf({ count: 'expired_at' });
 export function readJsonOutput(value: Json | undefined, source: PastedJsonContext): void {
   if (readPlacement(value, source)) return;
   if (Array.isArray(value)) return readList(value, source);
-  const { into, isWhole } = source;
+  const { parsed, isWhole } = source;
   const fields = asJsonFields(value);
   const has = (...names: string[]): boolean => names.some((name) => name in fields);
   if (has('regions')) return readRegionList(fields, source);
@@ -45,10 +45,10 @@ export function readJsonOutput(value: Json | undefined, source: PastedJsonContex
   if (isChangefeed(fields)) return readChangefeed(fields, source);
   if (has('bytes-write-rate', 'bytes-read-rate')) return readStoreRates(fields, source);
   if (has('store-id-ranges')) return readLeaderScheduler(fields, source);
-  if (has('log')) readLogLine(asJsonText(fields['log']), into);
-  else if (has('level') && has('message')) readJsonLog(fields, into);
-  else if (isWhole(fields['store'])) readStores([{ ...fields, isExcerpt: !isWhole(value) }], into);
-  else if (has('peers') && has('id', 'region_id') && isWhole(value)) readRegion(fields, 'region', into);
+  if (has('log')) readLogLine(asJsonText(fields['log']), parsed);
+  else if (has('level') && has('message')) readJsonLog(fields, parsed);
+  else if (isWhole(fields['store'])) readStores([{ ...fields, isExcerpt: !isWhole(value) }], parsed);
+  else if (has('peers') && has('id', 'region_id') && isWhole(value)) readRegion(fields, 'region', parsed);
   else readHeat(fields, source);
 }
 
@@ -65,94 +65,95 @@ function isConfig(fields: JsonFields): boolean {
 }
 
 /** Reads the configuration of evict-leader or grant-leader. Only the command shows which of the two it is. */
-function readLeaderScheduler(fields: JsonFields, { into, command }: PastedJsonContext): void {
-  const stores = command.includes('grant-leader') ? into.granted : into.evicted;
+function readLeaderScheduler(fields: JsonFields, { parsed, command }: PastedJsonContext): void {
+  const stores = command.includes('grant-leader') ? parsed.granted : parsed.evicted;
   for (const store of Object.keys(asJsonFields(fields['store-id-ranges'])))
     stores.push(asNonNegativeNumber(store) ?? 0);
-  into.kinds.add('scheduler');
+  parsed.kinds.add('scheduler');
 }
 
 function readList(list: Json[], source: PastedJsonContext): void {
-  const { into, command } = source;
+  const { parsed, command } = source;
   const names = list.map(asJsonText).filter((text) => /^[a-z-]+-scheduler(?:-\d+)?$/.test(text));
   const isNone = list.length === 0 && source.isWhole(list);
   if (names.length > 0 || (isNone && /scheduler(?: show|s)/.test(command))) {
-    into.kinds.add('scheduler');
+    parsed.kinds.add('scheduler');
     const resting = /paused|disabled/.test(command);
-    if (source.isWhole(list) && !resting) into.whole.add('scheduler');
+    if (source.isWhole(list) && !resting) parsed.whole.add('scheduler');
     for (const name of names) {
-      (resting ? into.paused : into.schedulers).push(name);
+      (resting ? parsed.paused : parsed.schedulers).push(name);
       const [, what, store] = /^(evict|grant)-leader-scheduler-(\d+)$/.exec(name) ?? [];
       if (what !== undefined && !resting)
-        (what === 'evict' ? into.evicted : into.granted).push(Number(store));
+        (what === 'evict' ? parsed.evicted : parsed.granted).push(Number(store));
     }
   } else if (isNone) {
     const kind = (['operator', 'changefeed'] as const).find((word) => command.includes(word));
     if (kind !== undefined) {
-      into.kinds.add(kind);
-      into.whole.add(kind);
-    } else if (command === '') reportParseProblem(into, ['read.empty', into.name]);
+      parsed.kinds.add(kind);
+      parsed.whole.add(kind);
+    } else if (command === '') reportParseProblem(parsed, ['read.empty', parsed.name]);
   } else {
     for (const element of list) {
-      if (typeof element === 'string') readOperator(element, into);
+      if (typeof element === 'string') readOperator(element, parsed);
       else readJsonOutput(element, source);
     }
   }
 }
 
-function readRegionList(fields: JsonFields, { into, command, regions, isWhole }: PastedJsonContext): void {
+function readRegionList(fields: JsonFields, { parsed, command, regions, isWhole }: PastedJsonContext): void {
   const count = asNonNegativeNumber(fields['count']) ?? regions;
-  into.kinds.add('region');
-  if (count > regions) reportParseProblem(into, ['read.some-regions', into.name, regions, count]);
+  parsed.kinds.add('region');
+  if (count > regions) reportParseProblem(parsed, ['read.some-regions', parsed.name, regions, count]);
   if (!isWhole(fields['regions']) || count !== regions) return;
   const what = /regions?[ /]check[ /]([a-z-]+)/.exec(command)?.[1];
-  if (what !== undefined) into.checks.push({ what, found: regions });
-  else if (regions === 0) reportParseProblem(into, ['read.empty', into.name]);
-  else if ('count' in fields && /(?:^|\s)region$|v1\/regions$/.test(command)) into.whole.add('region');
+  if (what !== undefined) parsed.checks.push({ what, found: regions });
+  else if (regions === 0) reportParseProblem(parsed, ['read.empty', parsed.name]);
+  else if ('count' in fields && /(?:^|\s)region$|v1\/regions$/.test(command)) parsed.whole.add('region');
 }
 
-function readStoreList(fields: JsonFields, { into, command, isWhole }: PastedJsonContext): void {
+function readStoreList(fields: JsonFields, { parsed, command, isWhole }: PastedJsonContext): void {
   const elements = asJsonArray(fields['stores']);
-  const stores = readStores(elements, into);
+  const stores = readStores(elements, parsed);
   const count = asNonNegativeNumber(fields['count']) ?? elements.length;
-  if (count > stores.length) reportParseProblem(into, ['read.some-stores', into.name, stores.length, count]);
+  if (count > stores.length)
+    reportParseProblem(parsed, ['read.some-stores', parsed.name, stores.length, count]);
   // If no command was pasted, a list in which no store is Up is more likely the output of `store check` than all stores.
   const chosen =
     command === '' ? stores.every(({ state }) => state !== 'Up') : /\b(?:check|state|jq)\b/.test(command);
-  if (isWhole(fields['stores']) && count <= stores.length && count > 0 && !chosen) into.whole.add('store');
+  if (isWhole(fields['stores']) && count <= stores.length && count > 0 && !chosen) parsed.whole.add('store');
 }
 
-function readConfig(fields: JsonFields, { into, isWhole }: PastedJsonContext): void {
-  into.kinds.add('config');
+function readConfig(fields: JsonFields, { parsed, isWhole }: PastedJsonContext): void {
+  parsed.kinds.add('config');
   if (isWhole(fields['schedule']) || ('merge-schedule-limit' in fields && isWhole(fields)))
-    into.whole.add('config');
+    parsed.whole.add('config');
   for (const section of [fields, fields['schedule'], fields['replication'], fields['pd-server']])
     for (const [name, value] of Object.entries(asJsonFields(section)))
       if (isWhole(value))
-        into.config.set(name, Array.isArray(value) ? value.map(asJsonText).join(',') : asJsonText(value));
+        parsed.config.set(name, Array.isArray(value) ? value.map(asJsonText).join(',') : asJsonText(value));
 }
 
-function readSafePoints(fields: JsonFields, { into, isWhole }: PastedJsonContext): void {
+function readSafePoints(fields: JsonFields, { parsed, isWhole }: PastedJsonContext): void {
   const list = fields['service_gc_safe_points'];
-  into.kinds.add('service-gc-safepoint');
-  if (isWhole(list)) into.whole.add('service-gc-safepoint');
-  into.gcSafePoint = asJsonText(fields['gc_safe_point']);
+  parsed.kinds.add('service-gc-safepoint');
+  if (isWhole(list)) parsed.whole.add('service-gc-safepoint');
+  parsed.gcSafePoint = asJsonText(fields['gc_safe_point']);
   for (const [i, point] of asJsonArray(list).map(asJsonFields).entries()) {
-    parseTableCellsInPlace([point], SAFE_POINT_FORMS, () => ['entry', i + 1], into);
+    parseTableCellsInPlace([point], SAFE_POINT_FORMS, () => ['entry', i + 1], parsed);
     const tso = asJsonText(point['safe_point']);
     const atMs = tso === '0' ? 0 : tsoPhysicalMs(tso);
     const expiresMs = plausibleTimeOrNull((asNonNegativeNumber(point['expired_at']) ?? 0) * SECOND);
     if (atMs !== null)
-      into.safePoints.push({ service: asJsonText(point['service_id']), tso, atMs, expiresMs });
+      parsed.safePoints.push({ service: asJsonText(point['service_id']), tso, atMs, expiresMs });
     else {
-      reportBadEntry(into, `service_gc_safe_points.${i}.safe_point`, 'a timestamp', tso);
-      into.whole.delete('service-gc-safepoint');
+      reportBadEntry(parsed, `service_gc_safe_points.${i}.safe_point`, 'a timestamp', tso);
+      parsed.whole.delete('service-gc-safepoint');
     }
   }
 }
 
 /** Reads an element of `changefeed list`, or the output of `changefeed query` before or after v6.2. */
-function readChangefeed(fields: JsonFields, { into, command }: PastedJsonContext): void {
+function readChangefeed(fields: JsonFields, { parsed, command }: PastedJsonContext): void {
   const all = {
     ...fields,
     ...asJsonFields(fields['summary']),
@@ -164,7 +165,7 @@ function readChangefeed(fields: JsonFields, { into, command }: PastedJsonContext
     const tso = asJsonText(all[name]);
     // A timestamp of 0 is valid: the changefeed has not started.
     if (tsoPhysicalMs(tso) === null && !/^0?$/.test(tso))
-      reportBadCell(into, null, name, 'timestamp', all[name]);
+      reportBadCell(parsed, null, name, 'timestamp', all[name]);
     return tsoPhysicalMs(tso);
   };
   const checkpointMs = timeIn(...CHECKPOINT_FIELDS);
@@ -178,10 +179,10 @@ function readChangefeed(fields: JsonFields, { into, command }: PastedJsonContext
     state: asJsonText(all['state']) || '?',
     error: errorCode(error),
   };
-  into.kinds.add('changefeed');
-  if (checkpointMs === null) into.unstarted.push(status);
+  parsed.kinds.add('changefeed');
+  if (checkpointMs === null) parsed.unstarted.push(status);
   else
-    into.changefeeds.push({
+    parsed.changefeeds.push({
       ...status,
       checkpointMs,
       resolvedMs: timeIn('resolved_ts', 'resolved-ts'),
@@ -197,15 +198,21 @@ function errorCode(error: JsonFields): string {
 }
 
 /** Reads the output of `pd-ctl hot store`. */
-function readStoreRates(fields: JsonFields, { into, isWhole }: PastedJsonContext): void {
-  into.kinds.add('hot');
+function readStoreRates(fields: JsonFields, { parsed, isWhole }: PastedJsonContext): void {
+  parsed.kinds.add('hot');
   for (const of of ['write', 'read'] as const) {
     const rates = fields[`bytes-${of}-rate`];
     for (const [store, bytes] of Object.entries(isWhole(rates) ? asJsonFields(rates) : {}))
       if (asNonNegativeNumber(bytes) === null)
-        reportBadCell(into, ['store', asNonNegativeNumber(store) ?? 0], `bytes-${of}-rate`, 'number', bytes);
+        reportBadCell(
+          parsed,
+          ['store', asNonNegativeNumber(store) ?? 0],
+          `bytes-${of}-rate`,
+          'number',
+          bytes,
+        );
       else
-        into.heat.push({
+        parsed.heat.push({
           of,
           store: asNonNegativeNumber(store) ?? 0,
           bytes: asNonNegativeNumber(bytes) ?? 0,
@@ -215,7 +222,7 @@ function readStoreRates(fields: JsonFields, { into, isWhole }: PastedJsonContext
 }
 
 /** Reads the output of `hot read` or `hot write`, or an excerpt of it with some stores. */
-function readHeat(fields: JsonFields, { into, command, isWhole }: PastedJsonContext): void {
+function readHeat(fields: JsonFields, { parsed, command, isWhole }: PastedJsonContext): void {
   const stores = [fields['as_leader'], fields['as_peer'], fields]
     .map((each) => Object.entries(asJsonFields(each)))
     .find(({ length }) => length > 0);
@@ -227,11 +234,11 @@ function readHeat(fields: JsonFields, { into, command, isWhole }: PastedJsonCont
       [each, ...hot],
       HEAT_FORMS,
       () => ['store', asNonNegativeNumber(store) ?? 0],
-      into,
+      parsed,
     );
     const kinds = ['write', 'read'] as const;
-    into.kinds.add('hot');
-    into.heat.push({
+    parsed.kinds.add('hot');
+    parsed.heat.push({
       of:
         kinds.find((word) => command.includes(word)) ??
         kinds[asNonNegativeNumber(hot[0]?.['kind']) ?? -1] ??

@@ -18,8 +18,8 @@ const NO_BREAK_SPACE = 0xa0;
 
 export class JsonReader {
   private readonly text: string;
-  at: number;
-  /** True if parsing stopped at `at`, before the end of the value. */
+  offset: number;
+  /** True if parsing stopped at `offset`, before the end of the value. */
   broken = false;
   /** The offset of the first place where part of the JSON is missing; −1 if nothing is. */
   gap = -1;
@@ -30,15 +30,15 @@ export class JsonReader {
   /** Called with each complete element of the list `regions`. The parsed list itself stays empty. */
   private readonly onRegion: (element: Json) => void;
 
-  constructor(text: string, at: number, onRegion: (element: Json) => void) {
+  constructor(text: string, offset: number, onRegion: (element: Json) => void) {
     this.text = text;
-    this.at = at;
+    this.offset = offset;
     this.onRegion = onRegion;
   }
 
   /** Parses an object, a list, or the members of an object whose opening brace was not pasted. */
   read(): Json | undefined {
-    return this.text[this.at] === '"' ? this.members(0, true) : this.value(0, false);
+    return this.text[this.offset] === '"' ? this.members(0, true) : this.value(0, false);
   }
 
   isWhole(value: Json | undefined): boolean {
@@ -47,19 +47,19 @@ export class JsonReader {
 
   private value(depth: number, streams: boolean): Json | undefined {
     const { text } = this;
-    const char = text[this.at];
+    const char = text[this.offset];
     if (char === '"') return this.string();
     if (char === '{' || char === '[') {
       // In indented JSON, a bracket in the first column starts the next command's output.
-      if (depth > DEPTH_MAX || (this.indented && text[this.at - 1] === '\n')) return this.stop();
-      this.at++;
+      if (depth > DEPTH_MAX || (this.indented && text[this.offset - 1] === '\n')) return this.stop();
+      this.offset++;
       return char === '{' ? this.members(depth, false) : this.elements(depth, streams);
     }
-    SCALAR.lastIndex = this.at;
+    SCALAR.lastIndex = this.offset;
     // A number at the very end of the text may have been truncated.
     if (!SCALAR.test(text) || SCALAR.lastIndex === text.length) return this.stop();
-    const word = text.slice(this.at, SCALAR.lastIndex);
-    this.at += word.length;
+    const word = text.slice(this.offset, SCALAR.lastIndex);
+    this.offset += word.length;
     if (char === 'n') return null;
     if (char === 't' || char === 'f') return char === 't';
     return word.length >= 16 && /^\d+$/.test(word) ? word : Number(word);
@@ -69,18 +69,18 @@ export class JsonReader {
     const fields: JsonFields = {};
     const gaps = this.gaps;
     while (this.goesOn('}')) {
-      if (headless && this.text[this.at] !== '"') {
+      if (headless && this.text[this.offset] !== '"') {
         this.gaps++;
         break;
       }
       const name = this.string();
       if (name === undefined) break;
       this.skip();
-      if (this.text[this.at] !== ':') {
+      if (this.text[this.offset] !== ':') {
         this.stop();
         break;
       }
-      this.at++;
+      this.offset++;
       this.skip();
       const value = this.value(depth + 1, depth === 0 && name === 'regions');
       if (name !== '__proto__') fields[name] = value;
@@ -106,29 +106,29 @@ export class JsonReader {
   private goesOn(closing: string): boolean {
     while (!this.broken) {
       this.skip();
-      const char = this.text[this.at];
+      const char = this.text[this.offset];
       if (char === closing) {
-        this.at++;
+        this.offset++;
         return false;
       }
-      ELLIPSIS.lastIndex = this.at;
+      ELLIPSIS.lastIndex = this.offset;
       if (char === '"' || !ELLIPSIS.test(this.text)) return true;
       this.leftOut();
-      this.at = ELLIPSIS.lastIndex;
+      this.offset = ELLIPSIS.lastIndex;
     }
     return false;
   }
 
   private string(): string | undefined {
-    const { text, at } = this;
-    if (text.charCodeAt(at) !== QUOTE) return this.stop();
+    const { text, offset } = this;
+    if (text.charCodeAt(offset) !== QUOTE) return this.stop();
     let escaped = false;
-    for (let i = at + 1; i < text.length; i++) {
+    for (let i = offset + 1; i < text.length; i++) {
       const code = text.charCodeAt(i);
       if (code === LINE_FEED) break;
       if (code === QUOTE) {
-        this.at = i + 1;
-        return escaped ? unquote(text.slice(at, i + 1)) : text.slice(at + 1, i);
+        this.offset = i + 1;
+        return escaped ? unquote(text.slice(offset, i + 1)) : text.slice(offset + 1, i);
       }
       if (code === BACKSLASH) {
         escaped = true;
@@ -141,16 +141,16 @@ export class JsonReader {
   /** Skips whitespace and commas. A surplus or missing comma does not change the meaning. */
   private skip(): void {
     const { text } = this;
-    for (; this.at < text.length; this.at++) {
-      const code = text.charCodeAt(this.at);
+    for (; this.offset < text.length; this.offset++) {
+      const code = text.charCodeAt(this.offset);
       if (code > 32 && code !== COMMA && code !== NO_BREAK_SPACE) return;
-      if (code === LINE_FEED && this.indented === null && /^[^\r\n]/.test(text[this.at + 1] ?? ''))
-        this.indented = text[this.at + 1] === ' ' || text[this.at + 1] === '\t';
+      if (code === LINE_FEED && this.indented === null && /^[^\r\n]/.test(text[this.offset + 1] ?? ''))
+        this.indented = text[this.offset + 1] === ' ' || text[this.offset + 1] === '\t';
     }
   }
 
   private leftOut(): void {
-    if (this.gap < 0) this.gap = this.at;
+    if (this.gap < 0) this.gap = this.offset;
     this.gaps++;
   }
 

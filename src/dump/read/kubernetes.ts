@@ -53,27 +53,28 @@ function groupsOf(resource: JsonFields): Group[] {
 export function readKubernetes(
   resources: readonly JsonFields[],
   isWhole: boolean,
-  into: ParsedText,
+  parsed: ParsedText,
 ): boolean {
   const groups = resources.flatMap(groupsOf);
   if (groups.length === 0) return false;
-  into.kinds.add('layout');
-  into.version =
-    groups.map(({ spec }) => asJsonText(spec['version'])).find((each) => /\d\.\d/.test(each)) ?? into.version;
-  for (const { role, spec } of groups) if (role === 'pd') readReplication(spec['config'], into);
-  if (groups.some(({ status }) => 'stores' in status)) return readStatus(groups, isWhole, into);
+  parsed.kinds.add('layout');
+  parsed.version =
+    groups.map(({ spec }) => asJsonText(spec['version'])).find((each) => /\d\.\d/.test(each)) ??
+    parsed.version;
+  for (const { role, spec } of groups) if (role === 'pd') readReplication(spec['config'], parsed);
+  if (groups.some(({ status }) => 'stores' in status)) return readStatus(groups, isWhole, parsed);
 
   // TiDB Operator gives a store those labels of its node that `location-labels` names (tidb-operator: pkg/manager/member/node.go).
-  const levels = (into.plannedConfig.get('location-labels') ?? '').toLowerCase().split(',');
+  const levels = (parsed.plannedConfig.get('location-labels') ?? '').toLowerCase().split(',');
   const zoneLabel = levels.find((label) => ZONE_KEY.test(label)) ?? 'zone';
   const hostLabel = levels.find((label) => HOST_KEY.test(label));
   const servers = groups.flatMap(({ name, role, spec }) => {
     const count = asNonNegativeNumber(spec['replicas']) ?? Infinity;
     if (count > PODS_MAX)
-      return reportBadEntry(into, `${role}.replicas`, `0 to ${PODS_MAX}`, spec['replicas']) ?? [];
+      return reportBadEntry(parsed, `${role}.replicas`, `0 to ${PODS_MAX}`, spec['replicas']) ?? [];
     const zones = zonesOf(spec);
     if (role === 'tikv')
-      into.assumed.push(
+      parsed.assumed.push(
         zones.length === 0 ? ['assumed.any-node'] : ['assumed.pods', zones.length, zones === USUAL_ZONES],
       );
     return Array.from({ length: count }, (_, i): ServerKnownByAddress[] => {
@@ -86,12 +87,12 @@ export function readKubernetes(
   });
   const has = (role: string): boolean => servers.some((server) => server.role === role);
   const extent = isWhole && has('tikv') ? 'all' : 'part';
-  into.serverLists.push({ servers, extent, hasAllMembers: isWhole && has('pd'), isPlanned: true });
+  parsed.serverLists.push({ servers, extent, hasAllMembers: isWhole && has('pd'), isPlanned: true });
   return true;
 }
 
 /** Reads the status that `kubectl get -o yaml` adds for a running cluster. */
-function readStatus(groups: readonly Group[], isWhole: boolean, into: ParsedText): true {
+function readStatus(groups: readonly Group[], isWhole: boolean, parsed: ParsedText): true {
   const valuesOf = (map: Json | undefined): JsonFields[] =>
     Object.values(asJsonFields(map)).map(asJsonFields);
   const rows = groups.flatMap(({ role, status }) =>
@@ -102,27 +103,28 @@ function readStatus(groups: readonly Group[], isWhole: boolean, into: ParsedText
       }),
     ),
   );
-  if (readStores(rows.map(storeJsonOfRow), into).length === rows.length && isWhole) into.whole.add('store');
+  if (readStores(rows.map(storeJsonOfRow), parsed).length === rows.length && isWhole)
+    parsed.whole.add('store');
   const servers = groups.flatMap(({ role, status }) =>
     role === 'pd'
       ? [...valuesOf(status['members']), ...valuesOf(status['peerMembers'])].flatMap(
-          (each) => pdMemberOf(each, into) ?? [],
+          (each) => pdMemberOf(each, parsed) ?? [],
         )
       : [],
   );
-  into.serverLists.push({ servers, extent: 'part', hasAllMembers: isWhole, isPlanned: false });
+  parsed.serverLists.push({ servers, extent: 'part', hasAllMembers: isWhole, isPlanned: false });
   return true;
 }
 
 /** Reads three replication settings from PD's configuration, which is either a map or a text in TOML. */
-function readReplication(config: Json | undefined, into: ParsedText): void {
+function readReplication(config: Json | undefined, parsed: ParsedText): void {
   for (const name of ['location-labels', 'max-replicas', 'isolation-level']) {
     const line = new RegExp(`^\\s*(?:replication\\.)?${name}\\s*=\\s*(\\[[^\\]]*\\]|[^\\s#]+)`, 'm');
     const value =
       line.exec(asJsonText(config))?.[1] ?? asJsonFields(asJsonFields(config)['replication'])[name];
     if (value === undefined) continue;
     const text = Array.isArray(value) ? value.map(asJsonText).join(',') : asJsonText(value);
-    into.plannedConfig.set(name, text.replaceAll(/[[\]"'\s]/g, ''));
+    parsed.plannedConfig.set(name, text.replaceAll(/[[\]"'\s]/g, ''));
   }
 }
 

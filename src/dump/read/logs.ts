@@ -48,12 +48,12 @@ export function unwrapLogLines(pasted: string): string {
 }
 
 /** Adds a log line to the parse result. Returns false if the line is in no known log format. */
-export function readLogLine(line: string, into: ParsedText): boolean {
+export function readLogLine(line: string, parsed: ParsedText): boolean {
   const head = HEAD.exec(line);
-  if (head === null) return readPlainLine(line, into);
+  if (head === null) return readPlainLine(line, parsed);
   const [, time = '', level = ''] = head;
   if ((level === 'INFO' || level === 'DEBUG') && !mayBeKnownLogLine(line)) {
-    seen(time, into);
+    seen(time, parsed);
     return true;
   }
   const [message, ...fields] = [...line.slice(head.index + head[0].length).matchAll(FIELD)].map(
@@ -63,37 +63,37 @@ export function readLogLine(line: string, into: ParsedText): boolean {
       return cutName === undefined ? [text, ''] : [cutName, text];
     },
   );
-  take(time, level, message?.[0] ?? '', fields, into);
+  take(time, level, message?.[0] ?? '', fields, parsed);
   return true;
 }
 
-function readPlainLine(line: string, into: ParsedText): boolean {
+function readPlainLine(line: string, parsed: ParsedText): boolean {
   for (const pattern of PLAIN_HEADS) {
     const head = pattern.exec(line);
     if (head === null) continue;
     const { time = '', after = '', level = after } = head.groups ?? {};
     const rest = line.slice(head.index + head[0].length);
-    take(time, level, rest, [['takes', /\[takes (\S+)\]/.exec(rest)?.[1] ?? '']], into);
+    take(time, level, rest, [['takes', /\[takes (\S+)\]/.exec(rest)?.[1] ?? '']], parsed);
     return true;
   }
   return false;
 }
 
 /** Reads a log line that was written with `format = "json"`. */
-export function readJsonLog(line: JsonFields, into: ParsedText): void {
+export function readJsonLog(line: JsonFields, parsed: ParsedText): void {
   const fields = Object.entries(line).map(([name, value]): Field => {
     return [name, typeof value === 'object' ? JSON.stringify(value) : String(value ?? '')];
   });
   const { time = '', level = '', message = '' } = Object.fromEntries(fields);
-  take(time, level, message, fields, into);
+  take(time, level, message, fields, parsed);
 }
 
 type Field = readonly [name: string, value: string];
 
-function seen(time: string, into: ParsedText): number | null {
+function seen(time: string, parsed: ParsedText): number | null {
   const atMs = parseTimeMs(time);
-  if (atMs !== null) into.loggedMs = Math.max(atMs, into.loggedMs ?? 0);
-  into.kinds.add('log');
+  if (atMs !== null) parsed.loggedMs = Math.max(atMs, parsed.loggedMs ?? 0);
+  parsed.kinds.add('log');
   return atMs;
 }
 
@@ -107,22 +107,28 @@ function operatorEnd(message: string): PdOperator['end'] {
   return message.includes('timeout') ? 'timeout' : 'given-up';
 }
 
-function take(time: string, level: string, message: string, given: readonly Field[], into: ParsedText): void {
-  const atMs = seen(time, into);
+function take(
+  time: string,
+  level: string,
+  message: string,
+  given: readonly Field[],
+  parsed: ParsedText,
+): void {
+  const atMs = seen(time, parsed);
   const fields = normalizeLogFields(
     message,
     Object.fromEntries(given.map(([name, value]) => [name.toLowerCase().replaceAll(/[^a-z]/g, ''), value])),
   );
   const said = `${message} ${fields['err'] ?? fields['error'] ?? ''}`;
   const kind = logKindOf(said, fields);
-  if (kind === null) countWarning({ level, message, said, atMs, fields }, into.warnings);
+  if (kind === null) countWarning({ level, message, said, atMs, fields }, parsed.warnings);
   else if (kind === 'operator') {
     const end = operatorEnd(message);
     const takesMs = parseDurationMs(fields['takes']);
     const cancelReason = /cancel-reason\\?":\\?"([\w ]+)/.exec(fields['additionalinfo'] ?? '')?.[1];
     const hasFailed = end === 'timeout' || end === 'given-up';
-    if (!readOperator(fields['operator'] ?? '', into, { end, takesMs, atMs, cancelReason }))
-      countWarning({ level: hasFailed ? 'WARN' : level, message, said, atMs, fields }, into.warnings);
+    if (!readOperator(fields['operator'] ?? '', parsed, { end, takesMs, atMs, cancelReason }))
+      countWarning({ level: hasFailed ? 'WARN' : level, message, said, atMs, fields }, parsed.warnings);
   } else if (kind === 'subscriptions') {
     // Turn each entry in the line's list of slowest subscriptions into a separate log line about a lagging table.
     const slowest = /resolvedTs\\?":"?(\d+)[^{}]*?tableID: (\d+),/;
@@ -130,8 +136,8 @@ function take(time: string, level: string, message: string, given: readonly Fiel
       const [, resolvedts, tableid] = slowest.exec(entry) ?? [];
       const subid = /subID\\?":(\d+)/.exec(entry)?.[1] ?? '';
       if (resolvedts !== undefined && tableid !== undefined)
-        into.logs.push({ kind: 'late-table', atMs, message, fields: { subid, tableid, resolvedts } });
+        parsed.logs.push({ kind: 'late-table', atMs, message, fields: { subid, tableid, resolvedts } });
     }
-    into.logs.push({ kind, atMs, message, fields });
-  } else into.logs.push({ kind, atMs, message: said, fields });
+    parsed.logs.push({ kind, atMs, message, fields });
+  } else parsed.logs.push({ kind, atMs, message: said, fields });
 }

@@ -7,7 +7,7 @@ const BETWEEN_STEPS =
  * Reads an operator as PD prints it in `operator show` and in its log (pd: pkg/schedule/operator/operator.go). Returns false if the text is
  * no operator, or is truncated before the operator's current step.
  */
-export function readOperator(text: string, into: ParsedText, logged: Partial<PdOperator> = {}): boolean {
+export function readOperator(text: string, parsed: ParsedText, logged: Partial<PdOperator> = {}): boolean {
   const name = /^"?([\w-]+)/.exec(text)?.[1];
   const region = /, region:(\d+)/.exec(text)?.[1];
   const step = /currentStep:(\d+)/.exec(text)?.[1];
@@ -16,8 +16,8 @@ export function readOperator(text: string, into: ParsedText, logged: Partial<PdO
   const steps = stepsOf(listed).slice(0, closed === undefined && !listed.startsWith('0:{') ? -1 : undefined);
   if (closed === undefined && Number(step) >= steps.length) return false;
   const end = (['finished', 'timeout'] as const).find((word) => text.includes(`) ${word}`)) ?? 'running';
-  into.kinds.add('operator');
-  into.operators.push({
+  parsed.kinds.add('operator');
+  parsed.operators.push({
     name,
     region: Number(region),
     step: Number(step),

@@ -240,16 +240,16 @@ export function emptyParsedText(name: string): ParsedText {
 }
 
 /** Adds a problem to a text's parse result, unless one of the same kind is there already. */
-export function reportParseProblem(into: ParsedText, problem: Sentence): void {
-  if (!into.problems.some(([id]) => id === problem[0])) into.problems.push(problem);
+export function reportParseProblem(parsed: ParsedText, problem: Sentence): void {
+  if (!parsed.problems.some(([id]) => id === problem[0])) parsed.problems.push(problem);
 }
 
 const quoted = (got: unknown): string => (JSON.stringify(got) ?? 'nothing').slice(0, 60);
 
 /** Reports an entry that is skipped because of one invalid field. Only the first entry with the same `expected` is reported. */
-export function reportBadEntry(into: ParsedText, path: string, expected: string, got: unknown): null {
-  if (!into.problems.some((each) => each[0] === 'read.expected' && each[3] === expected))
-    into.problems.push(['read.expected', into.name, path, expected, quoted(got)]);
+export function reportBadEntry(parsed: ParsedText, path: string, expected: string, got: unknown): null {
+  if (!parsed.problems.some((each) => each[0] === 'read.expected' && each[3] === expected))
+    parsed.problems.push(['read.expected', parsed.name, path, expected, quoted(got)]);
   return null;
 }
 
@@ -280,19 +280,19 @@ export type CellLocation = readonly [CellLocationKind, number] | null;
 
 /** Reports a cell that cannot be parsed. Cells of one field that fail in the same way share one sentence, which lists their locations. */
 export function reportBadCell(
-  into: ParsedText,
+  parsed: ParsedText,
   place: CellLocation,
   field: string,
   form: CellFormat,
   got: unknown,
 ): void {
-  const [unit = 'entry', at] = place ?? [];
-  const said = into.problems.find(
+  const [unit = 'entry', index] = place ?? [];
+  const said = parsed.problems.find(
     (each) => each[0] === 'read.cell' && each[2] === unit && each[4] === field && each[5] === form,
   );
   const places = said?.[0] === 'read.cell' ? said[3] : [];
-  if (at !== undefined) places.push(at);
+  if (index !== undefined) places.push(index);
   if (said === undefined)
-    into.problems.push(['read.cell', into.name, unit, places, field, form, quoted(got)]);
-  into.unreadFields.add(field);
+    parsed.problems.push(['read.cell', parsed.name, unit, places, field, form, quoted(got)]);
+  parsed.unreadFields.add(field);
 }

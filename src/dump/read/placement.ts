@@ -52,46 +52,48 @@ const isGroup = (fields: JsonFields, command: string): boolean =>
 
 /** Reads rules, rule bundles, rule groups, store limits and the replication mode. False when the value is none of them. */
 export function readPlacement(value: Json | undefined, source: PastedJsonContext): boolean {
-  const { into, command, isWhole } = source;
+  const { parsed, command, isWhole } = source;
   const items = (Array.isArray(value) ? value : [value]).map(asJsonFields);
   const isList = Array.isArray(value) && isWhole(value);
   if (items.some((each) => isRule(each) || isBundle(each))) {
-    into.kinds.add('rules');
+    parsed.kinds.add('rules');
     const read = items.map((each, i) =>
-      isBundle(each) ? readBundle(each, into) : isWhole(each) && readRule(each, `rules.${i}`, into),
+      isBundle(each) ? readBundle(each, parsed) : isWhole(each) && readRule(each, `rules.${i}`, parsed),
     );
-    if (isList && read.every(Boolean) && !SOME_RULES.test(command)) into.whole.add('rules');
+    if (isList && read.every(Boolean) && !SOME_RULES.test(command)) parsed.whole.add('rules');
     return true;
   }
   if (items.some((each) => isGroup(each, command))) {
-    into.kinds.add('rule-groups');
-    if (isList) into.whole.add('rule-groups');
+    parsed.kinds.add('rule-groups');
+    if (isList) parsed.whole.add('rule-groups');
     for (const { id, index, override } of items.filter((each) => isWhole(each)))
-      into.placement.groups.push(groupOf(id, index, override));
+      parsed.placement.groups.push(groupOf(id, index, override));
     return true;
   }
   const fields = asJsonFields(value);
   // `config show all` includes the replication mode and the store limits among the other settings.
-  readMode(asJsonFields(fields['replication-mode']), into);
+  readMode(asJsonFields(fields['replication-mode']), parsed);
   readLimits(asJsonFields(fields['schedule'])['store-limit'] ?? fields['store-limit'], source);
-  return readMode(fields, into) || readLimits(value, source);
+  return readMode(fields, parsed) || readLimits(value, source);
 }
 
 function groupOf(id: Json | undefined, index: Json | undefined, override: Json | undefined): RuleGroup {
   return { id: asJsonText(id), index: Number(asJsonText(index)) || 0, override: override === true };
 }
 
-function readBundle(bundle: JsonFields, into: ParsedText): boolean {
+function readBundle(bundle: JsonFields, parsed: ParsedText): boolean {
   const { group_id: id, group_index: index, group_override: override, rules } = bundle;
-  into.placement.groups.push(groupOf(id, index, override));
+  parsed.placement.groups.push(groupOf(id, index, override));
   return asJsonArray(rules)
-    .map((rule, i) => readRule({ group_id: id, ...asJsonFields(rule) }, `${asJsonText(id)}.rules.${i}`, into))
+    .map((rule, i) =>
+      readRule({ group_id: id, ...asJsonFields(rule) }, `${asJsonText(id)}.rules.${i}`, parsed),
+    )
     .every(Boolean);
 }
 
-function readRule(fields: JsonFields, path: string, into: ParsedText): boolean {
+function readRule(fields: JsonFields, path: string, parsed: ParsedText): boolean {
   const refuse = (name: string, expected: string): false =>
-    reportBadEntry(into, `${path}.${name}`, expected, fields[name]) ?? false;
+    reportBadEntry(parsed, `${path}.${name}`, expected, fields[name]) ?? false;
   const role = RULE_ROLES.find((each) => each === asJsonText(fields['role']).toLowerCase());
   if (role === undefined) return refuse('role', RULE_ROLES.join(', '));
   const count = asNonNegativeNumber(fields['count']) ?? 0;
@@ -109,7 +111,7 @@ function readRule(fields: JsonFields, path: string, into: ParsedText): boolean {
     if (op === undefined) return refuse('label_constraints', `an op of ${CONSTRAINT_OPS.join(', ')}`);
     constraints.push({ key: asJsonText(key).toLowerCase(), op, values: asJsonArray(values).map(asJsonText) });
   }
-  into.placement.rules.push({
+  parsed.placement.rules.push({
     ...groupOf(fields['id'], fields['index'], fields['override']),
     ...{ group: asJsonText(fields['group_id']), startKey, endKey, role, count, constraints },
     locationLabels: asJsonArray(fields['location_labels']).map((label) => asJsonText(label).toLowerCase()),
@@ -119,11 +121,11 @@ function readRule(fields: JsonFields, path: string, into: ParsedText): boolean {
 }
 
 /** Reads the replication mode from `config show replication-mode`, or from the status in PD's API. */
-function readMode(fields: JsonFields, into: ParsedText): boolean {
+function readMode(fields: JsonFields, parsed: ParsedText): boolean {
   const name = asJsonText(fields['replication-mode'] ?? fields['mode']).replaceAll('_', '-');
   if (name !== 'majority' && name !== 'dr-auto-sync') return false;
-  const { mode } = into.placement;
-  into.kinds.add('replication-mode');
+  const { mode } = parsed.placement;
+  parsed.kinds.add('replication-mode');
   mode.set('mode', name);
   for (const [key, value] of Object.entries(asJsonFields(fields['dr-auto-sync'])))
     mode.set(key.replaceAll('_', '-'), asJsonText(value));
@@ -131,18 +133,18 @@ function readMode(fields: JsonFields, into: ParsedText): boolean {
 }
 
 /** Reads store limits, keyed by store id. Up to v4.0.1 there is one rate for both adding and removing. */
-function readLimits(value: Json | undefined, { into, isWhole }: PastedJsonContext): boolean {
+function readLimits(value: Json | undefined, { parsed, isWhole }: PastedJsonContext): boolean {
   let found = false;
   for (const [store, limit] of Object.entries(asJsonFields(value))) {
     const fields = asJsonFields(limit);
     if (!/^\d+$/.test(store) || !isWhole(limit)) continue;
-    parseTableCellsInPlace([fields], LIMIT_FORMS, () => ['store', Number(store)], into);
+    parseTableCellsInPlace([fields], LIMIT_FORMS, () => ['store', Number(store)], parsed);
     const addPeer = asNonNegativeNumber(fields['add-peer'] ?? fields['rate']);
     const removePeer = asNonNegativeNumber(fields['remove-peer'] ?? fields['rate']);
     if ((addPeer ?? removePeer) === null) continue;
     found = true;
-    into.kinds.add('store-limit');
-    into.placement.limits.set(Number(store), {
+    parsed.kinds.add('store-limit');
+    parsed.placement.limits.set(Number(store), {
       ...(addPeer === null ? {} : { addPeer }),
       ...(removePeer === null ? {} : { removePeer }),
     });
@@ -156,8 +158,8 @@ const POLICY_FIELD = /^Target: ((?:POLICY|DATABASE|TABLE|RANGE) .+)/;
 const POLICY_STATEMENT = /\b(?:CREATE|ALTER) PLACEMENT POLICY (?:IF NOT EXISTS )?`?([\w-]+)/i;
 
 /** Parses a row of `SHOW PLACEMENT` in any output format, or a CREATE or ALTER PLACEMENT POLICY statement. Returns false for other lines. */
-export function readPlacementPolicyLine(line: string, into: ParsedText): boolean {
-  const { policies } = into.placement;
+export function readPlacementPolicyLine(line: string, parsed: ParsedText): boolean {
+  const { policies } = parsed.placement;
   const state = /\b(SCHEDULED|INPROGRESS|PENDING)[\s|"]*$/.exec(line)?.[1] ?? '';
   const last = policies.at(-1);
   if (line.startsWith('Scheduling_State:') && last !== undefined) {
@@ -168,7 +170,7 @@ export function readPlacementPolicyLine(line: string, into: ParsedText): boolean
   const target =
     stated === undefined ? (POLICY_ROW.exec(line) ?? POLICY_FIELD.exec(line))?.[1] : `POLICY ${stated}`;
   if (target === undefined) return false;
-  into.kinds.add('policies');
+  parsed.kinds.add('policies');
   policies.push({ target, state });
   return true;
 }

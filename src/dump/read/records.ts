@@ -105,7 +105,7 @@ export function readRecords(
   kind: RecordKind,
   rows: readonly JsonFields[],
   origin: PastedRecordsContext,
-  into: ParsedText,
+  parsed: ParsedText,
 ): boolean {
   const placeOf = (row: JsonFields, i: number): CellLocation => {
     if (origin.lineOf !== undefined) return ['line', origin.lineOf(i)];
@@ -114,28 +114,28 @@ export function readRecords(
       ? [kind === 'stores' ? 'store' : 'Region', Number(id)]
       : ['entry', i + 1];
   };
-  parseTableCellsInPlace(rows, FORMS[kind] ?? new Map(), placeOf, into, origin.hasSemicolons);
-  if (kind === 'stores') readStoreRows(rows, origin.extent, into);
-  else if (kind === 'addresses') readAddresses(rows, origin.extent, into);
-  else if (kind === 'peers') readPeers(rows, origin, into);
+  parseTableCellsInPlace(rows, FORMS[kind] ?? new Map(), placeOf, parsed, origin.hasSemicolons);
+  if (kind === 'stores') readStoreRows(rows, origin.extent, parsed);
+  else if (kind === 'addresses') readAddresses(rows, origin.extent, parsed);
+  else if (kind === 'peers') readPeers(rows, origin, parsed);
   else if (kind === 'regions') {
-    const regions = rows.flatMap((row) => flatRegion(row, into) ?? []);
-    addRegions(regions, regions.length < rows.length ? 'part' : origin.extent, into);
-  } else if (kind === 'details') addDetails(rows.filter((row) => regionIdOf(row) > 0).map(detailOf), into);
-  else if (kind === 'settings') return readSettings(rows, into);
+    const regions = rows.flatMap((row) => flatRegion(row, parsed) ?? []);
+    addRegions(regions, regions.length < rows.length ? 'part' : origin.extent, parsed);
+  } else if (kind === 'details') addDetails(rows.filter((row) => regionIdOf(row) > 0).map(detailOf), parsed);
+  else if (kind === 'settings') return readSettings(rows, parsed);
   else {
     // `CLUSTER_INFO` does not list the servers' states.
     const servers = rows.flatMap(
       ({ type, instance, version }) =>
         serverAtAddress(asJsonText(type), asJsonText(instance), { version: asJsonText(version) }) ?? [],
     );
-    into.serverLists.push({
+    parsed.serverLists.push({
       servers,
       extent: origin.extent,
       hasAllMembers: origin.extent !== 'part',
       isPlanned: false,
     });
-    into.kinds.add('servers');
+    parsed.kinds.add('servers');
   }
   return true;
 }
@@ -158,36 +158,36 @@ function looksWhole(stores: readonly Store[]): boolean {
 const hasUnreadId = (row: JsonFields): boolean =>
   ['region_id', 'store_id', 'id'].some((name) => name in row && row[name] === undefined);
 
-function readStoreRows(rows: readonly JsonFields[], extent: ListCompleteness, into: ParsedText): void {
-  const stores = readStores(rows.filter((row) => !hasUnreadId(row)).map(storeJsonOfRow), into);
+function readStoreRows(rows: readonly JsonFields[], extent: ListCompleteness, parsed: ParsedText): void {
+  const stores = readStores(rows.filter((row) => !hasUnreadId(row)).map(storeJsonOfRow), parsed);
   if (stores.length < rows.length || extent === 'part') return;
-  if (extent === 'all') into.whole.add('store');
-  else if (looksWhole(stores)) into.likelyWhole.add('store');
+  if (extent === 'all') parsed.whole.add('store');
+  else if (looksWhole(stores)) parsed.likelyWhole.add('store');
 }
 
-function readAddresses(rows: readonly JsonFields[], extent: ListCompleteness, into: ParsedText): void {
+function readAddresses(rows: readonly JsonFields[], extent: ListCompleteness, parsed: ParsedText): void {
   const stores = rows.flatMap(
-    (row, i) => readStore(storeJsonOfRow({ ...row, store_id: 0 }), `stores.${i}`, into) ?? [],
+    (row, i) => readStore(storeJsonOfRow({ ...row, store_id: 0 }), `stores.${i}`, parsed) ?? [],
   );
   const servers = stores.flatMap((store) => serverAtAddress('tikv', store.address, store) ?? []);
   const isPart = stores.length < rows.length || (extent === 'likely' && !looksWhole(stores));
-  into.serverLists.push({
+  parsed.serverLists.push({
     servers,
     extent: isPart ? 'part' : extent,
     hasAllMembers: false,
     isPlanned: false,
   });
-  into.kinds.add('servers');
+  parsed.kinds.add('servers');
 }
 
 /** Reads PD's settings from the rows of `SHOW CONFIG` or `CLUSTER_CONFIG`. */
-function readSettings(rows: readonly JsonFields[], into: ParsedText): boolean {
+function readSettings(rows: readonly JsonFields[], parsed: ParsedText): boolean {
   let found = false;
   for (const { type, name, key, value } of rows) {
     const setting = /^(?:schedule|replication)\.([\w-]+)$/.exec(asJsonText(name ?? key))?.[1];
     if (asJsonText(type) !== 'pd' || setting === undefined) continue;
-    into.config.set(setting, asJsonText(value));
-    into.kinds.add('config');
+    parsed.config.set(setting, asJsonText(value));
+    parsed.kinds.add('config');
     found = true;
   }
   return found;
@@ -225,16 +225,16 @@ function detailOf(row: JsonFields): PartialRegionInfo {
   };
 }
 
-function addDetails(details: readonly PartialRegionInfo[], into: ParsedText): void {
-  for (const detail of details) into.details.push(detail);
-  into.kinds.add('region-details');
+function addDetails(details: readonly PartialRegionInfo[], parsed: ParsedText): void {
+  for (const detail of details) parsed.details.push(detail);
+  parsed.kinds.add('region-details');
 }
 
-function addRegions(regions: readonly Region[], extent: ListCompleteness, into: ParsedText): void {
-  for (const region of regions) into.regions.push(region);
-  into.kinds.add('region');
+function addRegions(regions: readonly Region[], extent: ListCompleteness, parsed: ParsedText): void {
+  for (const region of regions) parsed.regions.push(region);
+  parsed.kinds.add('region');
   if (extent !== 'part' && regions.length > 0)
-    (extent === 'all' ? into.whole : into.likelyWhole).add('region');
+    (extent === 'all' ? parsed.whole : parsed.likelyWhole).add('region');
 }
 
 const BARE = {
@@ -249,19 +249,19 @@ const BARE = {
   read: 0,
 };
 
-function flatRegion(row: JsonFields, into: ParsedText): Region | null {
+function flatRegion(row: JsonFields, parsed: ParsedText): Region | null {
   const voters = unique(storesIn(row));
   const detail = detailOf(row);
   if (hasUnreadId(row)) return null;
   const list =
     STORE_LISTS.find((name) => asJsonArray(row[name]).some((each) => typeof each === 'number')) ?? '';
   if (!asJsonArray(row[list]).every((each) => Number.isSafeInteger(each) && Number(each) > 0)) {
-    reportBadCell(into, ['Region', detail.id], list, 'peers', row[list]);
+    reportBadCell(parsed, ['Region', detail.id], list, 'peers', row[list]);
     return null;
   }
   if (voters.length > PEERS_PER_REGION_MAX)
     return reportBadEntry(
-      into,
+      parsed,
       `Region ${detail.id}`,
       `at most ${PEERS_PER_REGION_MAX} stores`,
       voters.length,
@@ -290,19 +290,19 @@ const SPLITS_REGIONS =
 function readPeers(
   rows: readonly JsonFields[],
   { extent, query }: PastedRecordsContext,
-  into: ParsedText,
+  parsed: ParsedText,
 ): void {
   const [first = {}] = rows;
   const odd = rows.find((row) => regionIdOf(row) === 0 || storeOf(row) === 0);
   if (odd !== undefined && !hasUnreadId(odd))
-    reportBadEntry(into, 'REGION_ID, STORE_ID', 'numbers', [odd['region_id'], odd['store_id']]);
+    reportBadEntry(parsed, 'REGION_ID, STORE_ID', 'numbers', [odd['region_id'], odd['store_id']]);
   // Drop each Region with an unreadable replica: without that replica, its majority would be computed wrongly.
   const maimed = new Set(rows.filter((row) => storeOf(row) === 0).map(regionIdOf));
   const good = rows.filter((row) => regionIdOf(row) > 0 && !maimed.has(regionIdOf(row)));
   if ('address' in first)
     readStores(
       maxByPerKey(good, storeOf, () => 0).map((row) => storeJsonOfRow({ ...row, status: undefined })),
-      into,
+      parsed,
     );
   const groups = [...groupBy(good, regionIdOf).values()].map((own) => maxByPerKey(own, storeOf, () => 0));
   const regions = groups.map(regionOfPeers);
@@ -313,22 +313,22 @@ function readPeers(
     (query === '' && groups.length > 0 && groups.every(({ length }) => length === 1)) ||
     (extent === 'part' && runs > groups.length && !/\bwhere\b/i.test(query));
   if (isSplit) {
-    reportParseProblem(into, ['read.some-peers', into.name]);
+    reportParseProblem(parsed, ['read.some-peers', parsed.name]);
     return addDetails(
       regions.map(({ id, leader, down, pending, lacks }, i) => ({
         ...{ ...detailOf(groups[i]?.[0] ?? {}), id, down, pending },
         ...(leader === 0 || lacks?.leader === true ? {} : { leader }),
       })),
-      into,
+      parsed,
     );
   }
   // A list that is truncated, or has a LIMIT, may end in the middle of its last Region's rows.
   const isShort = mayEndEarly && endsShort(groups);
-  if (isShort) reportParseProblem(into, ['read.last-region', into.name, regions.pop()?.id ?? 0]);
+  if (isShort) reportParseProblem(parsed, ['read.last-region', parsed.name, regions.pop()?.id ?? 0]);
   const sound = regions.filter(
     ({ voters, learners }) => voters.length > 0 && voters.length + learners.length <= PEERS_PER_REGION_MAX,
   );
-  addRegions(sound, isShort || odd !== undefined || sound.length < regions.length ? 'part' : extent, into);
+  addRegions(sound, isShort || odd !== undefined || sound.length < regions.length ? 'part' : extent, parsed);
 }
 
 /** True if the last Region in a table of peers has fewer replicas than each of the Regions just before it, which suggests truncation. */

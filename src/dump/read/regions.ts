@@ -17,16 +17,16 @@ const COUNTS = [...FORMS.keys()];
 const NONE: readonly number[] = [];
 
 /** Reads one Region from PD's output, or from TiDB's list of a table's Regions. */
-export function readRegion(element: Json, path: string, into: ParsedText): void {
-  const region = regionOf(asJsonFields(element), path, into);
-  if (region !== null) into.regions.push(region);
+export function readRegion(element: Json, path: string, parsed: ParsedText): void {
+  const region = regionOf(asJsonFields(element), path, parsed);
+  if (region !== null) parsed.regions.push(region);
   // Regions report a replication state only under DR auto-sync.
   if (
     asNonNegativeNumber(asJsonFields(asJsonFields(element)['replication_status'])['state_id']) &&
-    into.placement.mode.size === 0
+    parsed.placement.mode.size === 0
   )
-    into.placement.mode.set('mode', 'dr-auto-sync');
-  into.kinds.add('region');
+    parsed.placement.mode.set('mode', 'dr-auto-sync');
+  parsed.kinds.add('region');
 }
 
 /** True if all counts are plain integers, as PD prints them. This fast path spares a hundred thousand Regions the slower `parseTableCellsInPlace`. */
@@ -36,27 +36,27 @@ const hasPlainCounts = (fields: JsonFields): boolean =>
     return typeof count === 'number' && count >= 0 && Number.isInteger(count);
   });
 
-function regionOf(fields: JsonFields, path: string, into: ParsedText): Region | null {
+function regionOf(fields: JsonFields, path: string, parsed: ParsedText): Region | null {
   const id = asNonNegativeNumber(fields['id'] ?? fields['region_id']);
   if (id === null || !Number.isSafeInteger(id))
-    return reportBadEntry(into, `${path}.id`, 'a number', fields['id']);
-  const keys = keysOf(fields, path, into);
+    return reportBadEntry(parsed, `${path}.id`, 'a number', fields['id']);
+  const keys = keysOf(fields, path, parsed);
   if (keys === null) return null;
   const peers = asJsonArray(fields['peers']).map(asJsonFields);
   if (peers.length > PEERS_PER_REGION_MAX)
-    return reportBadEntry(into, `${path}.peers`, `at most ${PEERS_PER_REGION_MAX}`, peers.length);
+    return reportBadEntry(parsed, `${path}.peers`, `at most ${PEERS_PER_REGION_MAX}`, peers.length);
   const roles = peers.map(roleOf);
   const odd = peers.findIndex((peer, i) => storeOf(peer) === 0 || !ROLES.includes(roles[i] ?? ''));
   if (odd >= 0)
-    return reportBadEntry(into, `${path}.peers.${odd}`, 'a store_id and a known role', peers[odd]);
+    return reportBadEntry(parsed, `${path}.peers.${odd}`, 'a store_id and a known role', peers[odd]);
   const having = (...wanted: string[]) => storesOf(peers.filter((_, i) => wanted.includes(roles[i] ?? '')));
   const voters = having('voter', 'incomingvoter');
   if (voters.length === 0)
-    return reportBadEntry(into, `${path}.peers`, 'at least one voter', fields['peers']);
+    return reportBadEntry(parsed, `${path}.peers`, 'at least one voter', fields['peers']);
   const down = asJsonArray(fields['down_peers']).map(asJsonFields);
   const epoch = asJsonFields(fields['epoch'] ?? fields['region_epoch']);
   const parts = [fields, epoch, ...down];
-  if (!parts.every(hasPlainCounts)) parseTableCellsInPlace(parts, FORMS, () => ['Region', id], into);
+  if (!parts.every(hasPlainCounts)) parseTableCellsInPlace(parts, FORMS, () => ['Region', id], parsed);
   const figure = (name: string): number => asNonNegativeNumber(fields[name]) ?? 0;
   // PD omits an unknown leader, but never the epoch. If both are missing, jq has selected only some fields.
   const isExcerpt = Object.keys(epoch).length === 0 && !('leader' in fields);
@@ -69,7 +69,7 @@ function regionOf(fields: JsonFields, path: string, into: ParsedText): Region | 
     voters,
     outgoing: having('incomingvoter', 'demotingvoter').length > 0 ? having('voter', 'demotingvoter') : NONE,
     learners: having('learner', 'demotingvoter'),
-    ...healthOf(fields, { id, voters }, isExcerpt, into),
+    ...healthOf(fields, { id, voters }, isExcerpt, parsed),
     downMs:
       down.reduce((most, each) => Math.max(most, asNonNegativeNumber(each['down_seconds']) ?? 0), 0) * SECOND,
     mib: figure('approximate_size'),
@@ -84,13 +84,13 @@ function healthOf(
   fields: JsonFields,
   { id, voters }: Pick<Region, 'id' | 'voters'>,
   isExcerpt: boolean,
-  into: ParsedText,
+  parsed: ParsedText,
 ): Pick<Region, 'leader' | 'down' | 'pending' | 'lacks'> {
   const lacks = { leader: isExcerpt, health: isExcerpt };
   const storesIn = (name: string, peerOf: (each: Json) => Json): readonly number[] => {
     const stores = storesOf(asJsonArray(fields[name]).map(peerOf));
     if (Array.isArray(fields[name] ?? []) && !stores.includes(0)) return stores;
-    reportBadCell(into, ['Region', id], name, 'peers', fields[name]);
+    reportBadCell(parsed, ['Region', id], name, 'peers', fields[name]);
     lacks.health = true;
     return stores.filter(Boolean);
   };
@@ -98,7 +98,7 @@ function healthOf(
   const pending = storesIn('pending_peers', (each) => each);
   const named = asJsonFields(fields['leader'])['store_id'];
   if (named !== undefined && asNonNegativeNumber(named) === null) {
-    reportBadCell(into, ['Region', id], 'leader', 'id', named);
+    reportBadCell(parsed, ['Region', id], 'leader', 'id', named);
     lacks.leader = true;
   }
   const leader = lacks.leader ? fallbackLeader(id, voters) : storeOf(fields['leader']);
@@ -106,14 +106,14 @@ function healthOf(
 }
 
 /** Returns a Region's start and end keys, each null if masked; empty if both are omitted. Returns null if a key is invalid. */
-function keysOf(fields: JsonFields, path: string, into: ParsedText): (string | null)[] | null {
+function keysOf(fields: JsonFields, path: string, parsed: ParsedText): (string | null)[] | null {
   if (fields['start_key'] === undefined && fields['end_key'] === undefined) return [];
   const keys: (string | null)[] = [];
   for (const name of ['start_key', 'end_key']) {
     const text = asJsonText(fields[name]);
     const key = readKey(text);
     if (key === null && !MASKED_KEY.test(text))
-      return reportBadEntry(into, `${path}.${name}`, 'hexadecimal digits', text);
+      return reportBadEntry(parsed, `${path}.${name}`, 'hexadecimal digits', text);
     keys.push(key);
   }
   return keys;

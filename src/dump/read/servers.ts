@@ -60,32 +60,32 @@ export class TiupDisplayReader {
   private hasGap = false;
   /** The machine whose rows are being read in the output of `tiup cluster display --labels`; null outside that table. */
   private machine: string | null = null;
-  private readonly into: ParsedText;
-  private readonly onGap: (at: number) => void;
+  private readonly parsed: ParsedText;
+  private readonly onGap: (offset: number) => void;
 
-  constructor(into: ParsedText, onGap: (at: number) => void) {
-    this.into = into;
+  constructor(parsed: ParsedText, onGap: (offset: number) => void) {
+    this.parsed = parsed;
     this.onGap = onGap;
   }
 
   /** Consumes a line of tiup's output. Returns false for any other line. */
-  take(words: string, command: string, at: number): boolean {
+  take(words: string, command: string, offset: number): boolean {
     const [, address, role = '', ports = '', status = ''] = ROW.exec(words) ?? [];
     const total = /^Total nodes: *(\d+)/.exec(words)?.[1];
     const version = VERSION.exec(words)?.[1];
     if (address !== undefined) this.rows.push({ address, role, ports, status });
     else if (total !== undefined) this.end(command, Number(total));
-    else if (version !== undefined) this.into.version = version;
+    else if (version !== undefined) this.parsed.version = version;
     else if (HEADER.test(words)) {
       this.end(command);
       this.hasHeader = true;
     } else if (AROUND.test(words)) {
       const labels = /^Location labels:(.*)/.exec(words)?.[1];
-      if (labels !== undefined) this.into.config.set('location-labels', labels.trim());
+      if (labels !== undefined) this.parsed.config.set('location-labels', labels.trim());
       if (words.startsWith('Machine')) this.machine = '';
     } else if (this.hasHeader && (OMITTED_ROWS_LINE.test(words) || /^\S+:\d+(?:\s|$)/.test(words))) {
       this.hasGap = true;
-      this.onGap(at);
+      this.onGap(offset);
     } else return this.labelled(words);
     return true;
   }
@@ -105,7 +105,7 @@ export class TiupDisplayReader {
     const address = `${this.machine}:${port}`;
     readStores(
       [storeJsonOfRow({ id, address, leader_count, region_count, capacity, available, labels })],
-      this.into,
+      this.parsed,
     );
     return true;
   }
@@ -122,7 +122,7 @@ export class TiupDisplayReader {
       (/(?:grep|\s-R|--role)\b(.*)/.exec(command)?.[1] ?? role).includes(role);
     const isCut = total !== null && total > rows.length && hasHeader;
     if (isCut && !hasGap && !command.includes('|'))
-      reportParseProblem(this.into, ['read.some-rows', this.into.name, rows.length, total]);
+      reportParseProblem(this.parsed, ['read.some-rows', this.parsed.name, rows.length, total]);
     const isAll = total === rows.length;
     const isLikely =
       hasHeader || command.includes('grep') || rows.filter(({ role }) => role === 'tikv').length >= 3;
@@ -130,7 +130,7 @@ export class TiupDisplayReader {
     const isFramed = (hasHeader || rows[0]?.role !== 'pd') && rows.at(-1)?.role !== 'pd';
     const hasAllMembers = keeps('pd') && !isCut && (isAll || isFramed || command.includes('grep'));
     const extent = keeps('tikv') && !isCut ? extentOf(isAll, isLikely) : 'part';
-    addRows(rows, { extent, hasAllMembers }, (role) => isAll && keeps(role), this.into);
+    addRows(rows, { extent, hasAllMembers }, (role) => isAll && keeps(role), this.parsed);
   }
 }
 
@@ -145,7 +145,7 @@ function addRows(
   rows: readonly Row[],
   list: Pick<ParsedText['serverLists'][number], 'extent' | 'hasAllMembers'>,
   hasAll: (role: string) => boolean,
-  into: ParsedText,
+  parsed: ParsedText,
 ): void {
   const members = rows.filter(({ role }) => role === 'pd');
   // tiup gets the stores' status from PD. If PD does not respond, tiup prints N/A or Down (tiup: pkg/cluster/spec/tikv.go).
@@ -161,9 +161,9 @@ function addRows(
     ({ address, role, ports, state }) =>
       serverAtAddress(role, address, state === null ? { ports } : { ports, state }) ?? [],
   );
-  for (const instance of instances) into.instances.push(instance);
-  into.serverLists.push({ ...list, servers, isPlanned: false });
-  into.kinds.add('servers');
+  for (const instance of instances) parsed.instances.push(instance);
+  parsed.serverLists.push({ ...list, servers, isPlanned: false });
+  parsed.kinds.add('servers');
 }
 
 /** Converts tiup's status to a store state; null for N/A and unknown words. */
@@ -176,35 +176,37 @@ function stateIn(status: string): Store['state'] | null {
 }
 
 /** Reads the JSON of `display --format json`, `member` or `health`. Returns false for any other value. */
-export function readServers(value: Json | undefined, isWhole: boolean, into: ParsedText): boolean {
+export function readServers(value: Json | undefined, isWhole: boolean, parsed: ParsedText): boolean {
   const { instances, cluster_meta: meta, members } = asJsonFields(value);
   const extent = isWhole ? 'all' : 'part';
   if (meta !== undefined && instances !== undefined) {
-    into.version = asJsonText(asJsonFields(meta)['cluster_version']);
+    parsed.version = asJsonText(asJsonFields(meta)['cluster_version']);
     const rows = asJsonArray(instances)
       .map(asJsonFields)
       .map(({ id, role, ports, status }) => ({
         ...{ address: asJsonText(id), role: asJsonText(role).replace(' (patched)', '') },
         ...{ ports: asJsonText(ports), status: asJsonText(status) },
       }));
-    addRows(rows, { extent, hasAllMembers: isWhole }, () => isWhole, into);
+    addRows(rows, { extent, hasAllMembers: isWhole }, () => isWhole, parsed);
     return true;
   }
-  const servers = asJsonArray(members ?? value).flatMap((each) => pdMemberOf(asJsonFields(each), into) ?? []);
+  const servers = asJsonArray(members ?? value).flatMap(
+    (each) => pdMemberOf(asJsonFields(each), parsed) ?? [],
+  );
   if (servers.length === 0) return false;
-  into.serverLists.push({ servers, extent: 'part', hasAllMembers: isWhole, isPlanned: false });
-  into.kinds.add('servers');
+  parsed.serverLists.push({ servers, extent: 'part', hasAllMembers: isWhole, isPlanned: false });
+  parsed.kinds.add('servers');
   return true;
 }
 
 export function pdMemberOf(
   { client_urls, clientURL, health }: JsonFields,
-  into: ParsedText,
+  parsed: ParsedText,
 ): ServerKnownByAddress | null {
   const address = asJsonText(asJsonArray(client_urls)[0] ?? clientURL).replace(/^\w+:\/\//, '');
   if (address === '') return null;
   const isRead = /^(?:true|false)$/.test(asJsonText(health));
-  if (!isRead && health !== undefined) reportBadCell(into, null, `${address}: health`, 'flag', health);
+  if (!isRead && health !== undefined) reportBadCell(parsed, null, `${address}: health`, 'flag', health);
   return serverAtAddress(
     'pd',
     address,

@@ -22,9 +22,9 @@ export const STORE_CELL_FORMATS = cellFormatsOf({
 });
 
 /** Adds the elements of one `pd-ctl store` output to the parse result, and returns the stores that could be parsed. */
-export function readStores(elements: readonly Json[], into: ParsedText): readonly Store[] {
+export function readStores(elements: readonly Json[], parsed: ParsedText): readonly Store[] {
   const read = elements.map(asJsonFields).flatMap((element, i) => {
-    const store = readStore(element, `stores.${i}.store`, into);
+    const store = readStore(element, `stores.${i}.store`, parsed);
     // SQL prints times without a time zone. Compared with each other, they still show which store is silent.
     const local = parseTimeMs(`${asJsonText(asJsonFields(element['status'])['last_heartbeat_ts'])}Z`);
     return store === null ? [] : [{ store, ms: store.heartbeatMs ?? local }];
@@ -34,9 +34,9 @@ export function readStores(elements: readonly Json[], into: ParsedText): readonl
     // After PD restarts, older versions print no heartbeat time for a store that has sent none since (pd#712). Treat such a store as silent
     // only if it is Offline: every other state already shows whether it is.
     const isUnheard = ms === null && newest > 0 && store.state === 'Offline';
-    into.stores.push({ ...store, silentMs: isUnheard ? Infinity : newest - (ms ?? newest) });
+    parsed.stores.push({ ...store, silentMs: isUnheard ? Infinity : newest - (ms ?? newest) });
   }
-  into.kinds.add('store');
+  parsed.kinds.add('store');
   return read.map(({ store }) => store);
 }
 
@@ -79,13 +79,13 @@ function diskOf(status: JsonFields): Pick<Store, 'capacity' | 'available' | 'use
   };
 }
 
-export function readStore(element: JsonFields, path: string, into: ParsedText): Store | null {
+export function readStore(element: JsonFields, path: string, parsed: ParsedText): Store | null {
   const store = { ...asJsonFields(element['store']) };
   const status = { ...asJsonFields(element['status']) };
   const id = asNonNegativeNumber(store['id']);
   if (id === null || !Number.isSafeInteger(id))
-    return reportBadEntry(into, `${path}.id`, 'a number', store['id']);
-  parseTableCellsInPlace([store, status], STORE_CELL_FORMATS, () => ['store', id], into);
+    return reportBadEntry(parsed, `${path}.id`, 'a number', store['id']);
+  parseTableCellsInPlace([store, status], STORE_CELL_FORMATS, () => ['store', id], parsed);
   const state = stateOf(store);
   const [address, version] = [asJsonText(store['address']), asJsonText(store['version'])];
   // Up to v3, PD omits every metric that is 0. If the weights are present, the status is complete, so a missing metric is 0.

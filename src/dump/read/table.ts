@@ -3,7 +3,7 @@ import type { JsonFields } from './json.ts';
 /** The result of a SQL query as clients print or save it: between bars, with `\G`, as CSV, or separated by tabs or spaces. */
 export interface Table {
   /** The offset in the text at which the table begins. */
-  readonly at: number;
+  readonly offset: number;
   readonly rows: JsonFields[];
   /** The offset at which each row begins; empty for `\G` output, which numbers its rows. */
   readonly starts: number[];
@@ -82,19 +82,19 @@ export class TableReader {
   }
 
   /** Consumes a line of a table. Returns false for any other line. */
-  take(given: string, at: number): boolean {
+  take(given: string, offset: number): boolean {
     // Strip a leading `--` or `>`: people keep query results in SQL comments, and quote them.
     const line = given.replace(/^\s*(?:--|>) (?=\s*(?:[|+*\d]|\w+:))/, '');
     const words = line.trim();
-    if (this.table !== null && this.goesOn(this.table, line, words, at)) return true;
+    if (this.table !== null && this.goesOn(this.table, line, words, offset)) return true;
     this.end();
     if (BORDER.test(words) || FOOTER.test(words)) return true;
-    if (RECORD.test(words)) return this.begin(at, null, [], [{}]);
-    if (/^[|│]/.test(words)) return this.begin(at, byBars, namesOf(byBars(line)), []);
+    if (RECORD.test(words)) return this.begin(offset, null, [], [{}]);
+    if (/^[|│]/.test(words)) return this.begin(offset, byBars, namesOf(byBars(line)), []);
     if (!/store.?id|region.?id|address|instance|store_state/i.test(words)) return false;
     for (const split of SPLITS) {
       const names = namesOf(split(line));
-      if (isHeader(names, split)) return this.begin(at, split, names, []);
+      if (isHeader(names, split)) return this.begin(offset, split, names, []);
     }
     return false;
   }
@@ -106,15 +106,15 @@ export class TableReader {
     const [first = {}] = table.rows;
     if (this.split === null && Object.keys(table.rows.at(-1) ?? {}).length < Object.keys(first).length) {
       table.rows.pop();
-      table.gap = table.at;
+      table.gap = table.offset;
     }
     table.isClosed &&= table.gap < 0;
     this.onTable(table);
   }
 
-  private begin(at: number, split: Split | null, columns: readonly string[], rows: JsonFields[]): true {
+  private begin(offset: number, split: Split | null, columns: readonly string[], rows: JsonFields[]): true {
     this.table = {
-      at,
+      offset,
       columns,
       rows,
       starts: [],
@@ -126,27 +126,27 @@ export class TableReader {
     return true;
   }
 
-  private goesOn(table: Table, line: string, words: string, at: number): boolean {
+  private goesOn(table: Table, line: string, words: string, offset: number): boolean {
     const count = FOOTER.exec(words)?.[1];
     if (count !== undefined) {
       table.isClosed = true;
-      if (Number(count) > table.rows.length) markGap(table, at);
+      if (Number(count) > table.rows.length) markGap(table, offset);
       this.end();
       return true;
     }
     if (/^[\s,;]*$/.test(words)) return true;
     if (OMITTED_ROWS_LINE.test(words)) {
-      markGap(table, at);
+      markGap(table, offset);
       return true;
     }
     if (BORDER.test(words) || UNDERLINE.test(words)) {
       table.isClosed = table.rows.length > 0;
       return true;
     }
-    return this.split === null ? takeField(table, words) : this.takeRow(table, this.split, line, at);
+    return this.split === null ? takeField(table, words) : this.takeRow(table, this.split, line, offset);
   }
 
-  private takeRow(table: Table, split: Split, line: string, at: number): boolean {
+  private takeRow(table: Table, split: Split, line: string, offset: number): boolean {
     const { columns } = table;
     const words = line.trim();
     const cells = split(line);
@@ -158,7 +158,7 @@ export class TableReader {
     if (!isData || (!/\d/.test(words) && !isRemark && (table.isClosed || split !== byBars))) return false;
     if (cells.length === columns.length) {
       table.rows.push(Object.fromEntries(columns.map((name, i) => [name, valueOf(cells[i] ?? '')])));
-      table.starts.push(at);
+      table.starts.push(offset);
       table.isClosed = false;
       return true;
     }
@@ -168,7 +168,7 @@ export class TableReader {
       (split !== byBlanks && 2 * cells.length > columns.length);
     if (table.isClosed || !isRow) return false;
     if (table.gap < 0) table.uneven = { cells: cells.length, columns: columns.length };
-    markGap(table, at);
+    markGap(table, offset);
     return true;
   }
 }
@@ -183,8 +183,8 @@ function takeField(table: Table, words: string): boolean {
 }
 
 /** Records the offset of a missing row. Only a table's first gap is kept. */
-function markGap(table: Table, at: number): void {
-  if (table.gap < 0) table.gap = at;
+function markGap(table: Table, offset: number): void {
+  if (table.gap < 0) table.gap = offset;
 }
 
 const namesOf = (cells: readonly string[]): string[] => cells.map((cell) => normalizeColumnName(cell.trim()));

@@ -47,9 +47,9 @@ const QUERY_GOES_ON = /^(?:->|(?:from|where|and|or|on|join|left|inner|order|grou
  * them.
  */
 export function parsePastedText(name: string, pasted: string): ParsedText {
-  const into = emptyParsedText(name);
+  const parsed = emptyParsedText(name);
   const packing = binaryFormatOf(pasted);
-  if (packing !== undefined) return { ...into, problems: [['read.packed', name, packing]] };
+  if (packing !== undefined) return { ...parsed, problems: [['read.packed', name, packing]] };
   let text = pasted
     .replaceAll(INVISIBLE, '')
     .replaceAll(OTHER_SPACES, ' ')
@@ -57,15 +57,16 @@ export function parsePastedText(name: string, pasted: string): ParsedText {
   // Forums turn all quotes into curly ones, even those around JSON names, or leave them HTML-escaped.
   if (/\[“|”:/.test(text)) text = text.replaceAll(/[“”]/g, '"');
   if (text.includes('&quot;:')) text = text.replaceAll('&quot;', '"');
-  new Scanner(unwrapLogLines(text), into).scan();
-  for (const config of [into.config, into.plannedConfig]) normalizePdSettings(config, into);
-  if (into.kinds.size === 0 && into.problems.length === 0) reportParseProblem(into, ['read.nothing', name]);
-  return into;
+  new Scanner(unwrapLogLines(text), parsed).scan();
+  for (const config of [parsed.config, parsed.plannedConfig]) normalizePdSettings(config, parsed);
+  if (parsed.kinds.size === 0 && parsed.problems.length === 0)
+    reportParseProblem(parsed, ['read.nothing', name]);
+  return parsed;
 }
 
 class Scanner {
   private readonly text: string;
-  private readonly into: ParsedText;
+  private readonly parsed: ParsedText;
   private readonly tables = new TableReader((table) => this.table(table));
   private readonly display: TiupDisplayReader;
   private command = '';
@@ -82,27 +83,28 @@ class Scanner {
   /** Caches the last line number that was computed, and that line's offset, since a table may ask for the line of each row. */
   private counted = { line: 1, from: 0 };
 
-  constructor(text: string, into: ParsedText) {
+  constructor(text: string, parsed: ParsedText) {
     this.text = text;
-    this.into = into;
-    this.display = new TiupDisplayReader(into, (at) => this.cutAt(at));
+    this.parsed = parsed;
+    this.display = new TiupDisplayReader(parsed, (offset) => this.cutAt(offset));
   }
 
   scan(): void {
-    const { text, into, skipped } = this;
+    const { text, parsed, skipped } = this;
     let end = -1;
-    for (let at = 0; at < text.length;) {
-      if (end < at) end = text.indexOf('\n', at);
+    for (let offset = 0; offset < text.length;) {
+      if (end < offset) end = text.indexOf('\n', offset);
       if (end < 0) end = text.length;
-      at = this.block(text.slice(at, Math.min(end, at + LINE_MAX)), at) ?? end + 1;
+      offset = this.block(text.slice(offset, Math.min(end, offset + LINE_MAX)), offset) ?? end + 1;
     }
     this.tables.end();
     this.endLists();
-    for (const [kind, at] of this.unread) into.problems.push([`unread.${kind}`, into.name, this.lineAt(at)]);
-    if (skipped.count > 0 && into.kinds.size > 0)
-      reportParseProblem(into, [
+    for (const [kind, offset] of this.unread)
+      parsed.problems.push([`unread.${kind}`, parsed.name, this.lineAt(offset)]);
+    if (skipped.count > 0 && parsed.kinds.size > 0)
+      reportParseProblem(parsed, [
         'read.skipped',
-        into.name,
+        parsed.name,
         this.lineAt(skipped.at),
         skipped.words,
         skipped.count - 1,
@@ -110,42 +112,42 @@ class Scanner {
   }
 
   /** Reads the line or block at `at`. Returns the offset at which to continue, or null to continue with the next line. */
-  private block(line: string, at: number): number | null {
+  private block(line: string, offset: number): number | null {
     const words = line.trim();
     const blanks = JSON_BEGINS.exec(line)?.[0].length;
-    const picked = this.grep(words, at);
+    const picked = this.grep(words, offset);
     if (picked !== null) return picked;
     // Parse the line as JSON, unless it is an element of a TOML list, which only looks like JSON.
     if (blanks !== undefined && !(this.inUnread && this.unread.has('toml') && /^\s+|^\{.*=/.test(line))) {
       this.tables.end();
-      return Math.max(at + blanks + 1, this.json(at + blanks));
+      return Math.max(offset + blanks + 1, this.json(offset + blanks));
     }
     if (this.run !== null && OMITTED_ROWS_LINE.test(words)) this.run.hasGap = true;
-    if (readLogLine(line.trimEnd(), this.into) || this.treeLine(line.trimEnd())) {
+    if (readLogLine(line.trimEnd(), this.parsed) || this.treeLine(line.trimEnd())) {
       if (this.command.includes('grep')) this.command = '';
       return null;
     }
-    if (readPlacementPolicyLine(words, this.into) || this.queryLine(words)) return null;
-    if (this.tables.take(line.replace(/\r$/, ''), at) || this.display.take(words, this.command, at))
+    if (readPlacementPolicyLine(words, this.parsed) || this.queryLine(words)) return null;
+    if (this.tables.take(line.replace(/\r$/, ''), offset) || this.display.take(words, this.command, offset))
       return null;
-    if (YAML_FIRST_LINE.test(line.trimEnd())) return this.yaml(at);
-    this.line(words, at);
+    if (YAML_FIRST_LINE.test(line.trimEnd())) return this.yaml(offset);
+    this.line(words, offset);
     return null;
   }
 
-  private line(words: string, at: number): void {
-    const { into, skipped } = this;
+  private line(words: string, offset: number): void {
+    const { parsed, skipped } = this;
     const unread = unsupportedKindOfLine(words);
-    if (words.includes('(kind:')) readOperator(words, into);
+    if (words.includes('(kind:')) readOperator(words, parsed);
     else if (/^(?:Failed to |\[[45]\d\d\] |Error: |curl: \(|jq: error)/.test(words))
-      reportParseProblem(into, [
+      reportParseProblem(parsed, [
         /refused|no endpoint|timeout|connect/.test(words) ? 'read.unreached' : 'read.failed',
-        into.name,
+        parsed.name,
       ]);
-    else if (unread !== undefined) this.refuse(unread, at);
+    else if (unread !== undefined) this.refuse(unread, offset);
     else {
       const isCommand = isCommandLine(words);
-      into.version = /ctl[:/]v(\d+\.\d+\.\d+)/.exec(words)?.[1] ?? into.version;
+      parsed.version = /ctl[:/]v(\d+\.\d+\.\d+)/.exec(words)?.[1] ?? parsed.version;
       // tiup echoes a command without the pipe that follows it, so do not let the echo replace the remembered command line.
       const isEcho = words.startsWith('Starting component') && this.command.includes('tiup');
       if ((COMMAND.test(words) || /\b(?:display|jq|grep)\b/.test(words)) && !isEcho) {
@@ -155,10 +157,13 @@ class Scanner {
       if (isCommand) this.inUnread = false;
       if (isCommand || isLineWithoutData(words) || this.inUnread || /tiup|rows? affected/i.test(words))
         return;
-      if (/\b(?:jq|grep|awk)\b/.test(this.command) && this.command !== words) this.refuse('excerpt', at);
+      if (/\b(?:jq|grep|awk)\b/.test(this.command) && this.command !== words) this.refuse('excerpt', offset);
       // Quote only the first words of a skipped line: the rest may be a password.
       else if (skipped.count++ === 0)
-        Object.assign(skipped, { at, words: /[\p{L}\d][\p{L}\d _.-]{0,30}/u.exec(words)?.[0].trim() });
+        Object.assign(skipped, {
+          at: offset,
+          words: /[\p{L}\d][\p{L}\d _.-]{0,30}/u.exec(words)?.[0].trim(),
+        });
     }
   }
 
@@ -175,49 +180,49 @@ class Scanner {
     return true;
   }
 
-  private table({ at, columns, rows, starts, hasSemicolons, isClosed, gap, uneven }: Table): void {
-    const { into, query } = this;
+  private table({ offset, columns, rows, starts, hasSemicolons, isClosed, gap, uneven }: Table): void {
+    const { parsed, query } = this;
     this.query = '';
     const kind = recordKindOf(rows[0] ?? {});
     const hasKnownHeader = recordKindOf(Object.fromEntries(columns.map((name) => [name, null]))) !== null;
     const extent = gap >= 0 ? 'part' : sqlResultCompleteness(query, isClosed, rows.length);
-    const lineOf = starts.length === 0 ? undefined : (i: number) => this.lineAt(starts[i] ?? at);
-    if (kind !== null && readRecords(kind, rows, { extent, query, lineOf, hasSemicolons }, into)) {
+    const lineOf = starts.length === 0 ? undefined : (i: number) => this.lineAt(starts[i] ?? offset);
+    if (kind !== null && readRecords(kind, rows, { extent, query, lineOf, hasSemicolons }, parsed)) {
       if (gap >= 0) this.cutAt(gap, uneven);
     } else if (hasKnownHeader && rows.length === 0) {
       if (gap >= 0) this.cutAt(gap, uneven);
-      else reportParseProblem(into, ['read.no-rows', into.name, this.lineAt(at)]);
-    } else if (!into.kinds.has('policies')) {
-      this.refuse('table', at);
+      else reportParseProblem(parsed, ['read.no-rows', parsed.name, this.lineAt(offset)]);
+    } else if (!parsed.kinds.has('policies')) {
+      this.refuse('table', offset);
       this.inUnread = false;
     }
   }
 
-  private yaml(at: number): number {
-    const end = yamlEnd(this.text, at);
-    const { isRead, mistake, alias } = readYaml(this.text.slice(at, end), this.into);
+  private yaml(offset: number): number {
+    const end = yamlEnd(this.text, offset);
+    const { isRead, mistake, alias } = readYaml(this.text.slice(offset, end), this.parsed);
     if (alias !== undefined)
-      reportParseProblem(this.into, [
+      reportParseProblem(this.parsed, [
         `read.${alias.fault}`,
-        this.into.name,
-        this.lineAt(at + alias.at),
+        this.parsed.name,
+        this.lineAt(offset + alias.offset),
         alias.name,
       ]);
-    else if (mistake !== null) this.cutAt(at + mistake);
-    else if (!isRead && !this.inUnread) this.refuse('yaml', at);
-    return Math.max(at + 1, end);
+    else if (mistake !== null) this.cutAt(offset + mistake);
+    else if (!isRead && !this.inUnread) this.refuse('yaml', offset);
+    return Math.max(offset + 1, end);
   }
 
-  private grep(words: string, at: number): number | null {
+  private grep(words: string, offset: number): number | null {
     const isMember = JSON_MEMBER_LINE.test(words);
     if (!isMember && !JSON_OPENING_LINE.test(words)) return null;
     // Only a line with a JSON member is known to be grep's output. Text that begins with a bracket may be valid JSON even below a grep
     // command, if grep kept the context lines.
-    const found = parseGrepOutput(this.text, at, isMember && this.command.includes('grep'));
+    const found = parseGrepOutput(this.text, offset, isMember && this.command.includes('grep'));
     if (found === null) return null;
     const kind = recordKindOf(found.rows.find((row) => recordKindOf(row) !== null) ?? {});
     if (kind === 'stores' || kind === 'addresses') {
-      const isPicked = this.text.slice(at, found.end).includes('\n--') || this.command === '';
+      const isPicked = this.text.slice(offset, found.end).includes('\n--') || this.command === '';
       const isDamaged = /^\s*"/.test(this.text.slice(found.end, found.end + LINE_MAX));
       const extent = isPicked || isDamaged ? 'part' : jqOrGrepOutputCompleteness(this.command);
       readRecords(
@@ -226,47 +231,47 @@ class Scanner {
           (row) => (kind === 'stores' ? 'id' in row : 'address' in row) || recordKindOf(row) === kind,
         ),
         { extent, query: '' },
-        this.into,
+        this.parsed,
       );
     } else {
       const members = Object.fromEntries(found.rows.flatMap((row) => Object.entries(row)));
       const isWhole = (value: Json | undefined): boolean => value !== undefined && value !== members;
-      const source = { into: this.into, command: this.command, regions: 0, isWhole };
-      if (!this.recognises(() => readJsonOutput(members, source))) this.refuse('excerpt', at);
+      const source = { parsed: this.parsed, command: this.command, regions: 0, isWhole };
+      if (!this.recognises(() => readJsonOutput(members, source))) this.refuse('excerpt', offset);
     }
     this.command = '';
     return found.end;
   }
 
   /** Reads the JSON value at `at`, and returns the offset at which it ends. */
-  private json(at: number): number {
-    const { into, command } = this;
-    const before = into.regions.length;
+  private json(offset: number): number {
+    const { parsed, command } = this;
+    const before = parsed.regions.length;
     let index = 0;
-    const reader = new JsonReader(this.text, at, (element) =>
-      readRegion(element, `regions.${index++}`, into),
+    const reader = new JsonReader(this.text, offset, (element) =>
+      readRegion(element, `regions.${index++}`, parsed),
     );
     const value = reader.read();
     const isWhole = (each: Json | undefined): boolean => reader.isWhole(each);
     if (reader.gap >= 0) this.cutAt(reader.gap);
     if (reader.gap >= 0 && this.run !== null) this.run.hasGap = true;
     // A comma after the value shows that it is an element of a list whose beginning is cut off.
-    const isElement = this.text[at] === '"' || this.text[reader.at] === ',';
-    if (!isElement && this.records(value, isWhole)) return reader.at;
+    const isElement = this.text[offset] === '"' || this.text[reader.offset] === ',';
+    if (!isElement && this.records(value, isWhole)) return reader.offset;
     this.endLists();
     const isRead =
-      readServers(value, isWhole(value), into) ||
-      readKubernetes([asJsonFields(value)], isWhole(value), into) ||
+      readServers(value, isWhole(value), parsed) ||
+      readKubernetes([asJsonFields(value)], isWhole(value), parsed) ||
       this.recognises(() =>
-        readJsonOutput(value, { into, command, regions: into.regions.length - before, isWhole }),
+        readJsonOutput(value, { parsed, command, regions: parsed.regions.length - before, isWhole }),
       );
     const isEmpty = Array.isArray(value) && value.length === 0;
     if (!isRead && !isEmpty && reader.gap < 0) {
-      if (isElement || this.isCut) this.cutAt(at);
-      else this.refuse(unsupportedKindOfJson(value, command), at);
+      if (isElement || this.isCut) this.cutAt(offset);
+      else this.refuse(unsupportedKindOfJson(value, command), offset);
     }
     this.command = '';
-    return reader.at;
+    return reader.offset;
   }
 
   /**
@@ -313,7 +318,7 @@ class Scanner {
 
   /** Runs the parser `read`, and returns true if it recognises any content, even of a kind that occurred earlier in the pasted text. */
   private recognises(read: () => void): boolean {
-    const { kinds } = this.into;
+    const { kinds } = this.parsed;
     const before = [...kinds];
     kinds.clear();
     read();
@@ -330,12 +335,12 @@ class Scanner {
     if (run === null) return;
     const byQuery = sqlResultCompleteness(query, false, run.rows.length);
     const extent = run.hasGap || byQuery === 'part' ? 'part' : jqOrGrepOutputCompleteness(run.command);
-    readRecords(run.kind, run.rows, { extent, query }, this.into);
+    readRecords(run.kind, run.rows, { extent, query }, this.parsed);
   }
 
   /** Consumes a line of an await-tree: `Actor 7: …`, or an indented line that ends with its waiting time. Returns false for any other line. */
   private treeLine(line: string): boolean {
-    const { actors, kinds } = this.into;
+    const { actors, kinds } = this.parsed;
     const id = /^\s*Actor (\d+)(?::| \[)/.exec(line)?.[1];
     if (id !== undefined) {
       actors.push({ id: Number(id), spans: [] });
@@ -351,23 +356,29 @@ class Scanner {
     return true;
   }
 
-  private refuse(kind: UnsupportedText, at: number): void {
+  private refuse(kind: UnsupportedText, offset: number): void {
     if (!this.unread.has(kind) && !(kind === 'toml' && this.unread.has('inventory')))
-      this.unread.set(kind, at);
+      this.unread.set(kind, offset);
     this.inUnread = kind !== 'json' && kind !== 'captures' && kind !== 'sql-error';
   }
 
-  private cutAt(at: number, uneven?: Table['uneven']): void {
-    const { into } = this;
+  private cutAt(offset: number, uneven?: Table['uneven']): void {
+    const { parsed } = this;
     if (uneven !== undefined)
-      reportParseProblem(into, ['read.uneven', into.name, this.lineAt(at), uneven.cells, uneven.columns]);
-    else if (!this.isCut) reportParseProblem(into, ['read.cut', into.name, this.lineAt(at)]);
+      reportParseProblem(parsed, [
+        'read.uneven',
+        parsed.name,
+        this.lineAt(offset),
+        uneven.cells,
+        uneven.columns,
+      ]);
+    else if (!this.isCut) reportParseProblem(parsed, ['read.cut', parsed.name, this.lineAt(offset)]);
     this.isCut = true;
   }
 
-  private lineAt(at: number): number {
+  private lineAt(offset: number): number {
     const { text } = this;
-    const end = Math.min(at, text.length - 1);
+    const end = Math.min(offset, text.length - 1);
     let { line, from } = end < this.counted.from ? { line: 1, from: 0 } : this.counted;
     for (let i = text.indexOf('\n', from); i >= 0 && i < end; i = text.indexOf('\n', from)) {
       line++;

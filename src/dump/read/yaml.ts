@@ -23,15 +23,15 @@ const ALIASES_MAX = 5_000;
 
 interface AliasFault {
   readonly fault: 'no-anchor' | 'aliases';
-  readonly at: number;
+  readonly offset: number;
   readonly name: string;
 }
 
-/** Returns the offset at which the YAML that begins at `at` ends: before a code fence, a prompt or prose. */
-export function yamlEnd(text: string, at: number): number {
-  const lines = text.slice(at, at + YAML_CHARS_MAX).split('\n');
+/** Returns the offset at which the YAML that begins at `offset` ends: before a code fence, a prompt or prose. */
+export function yamlEnd(text: string, offset: number): number {
+  const lines = text.slice(offset, offset + YAML_CHARS_MAX).split('\n');
   const indent = lines[0]?.search(/\S/) ?? 0;
-  let end = at;
+  let end = offset;
   for (const line of lines) {
     const words = line.trim();
     const isDeeper = line.search(/\S/) > indent && !words.startsWith('```');
@@ -48,7 +48,7 @@ export function yamlEnd(text: string, at: number): number {
  */
 export function readYaml(
   yaml: string,
-  into: ParsedText,
+  parsed: ParsedText,
 ): { isRead: boolean; mistake: number | null; alias?: AliasFault | undefined } {
   const indent = new RegExp(`^ {0,${yaml.search(/\S/)}}---`, 'gm');
   let text = yaml.replaceAll(indent, (mark) => '---'.padEnd(mark.length));
@@ -67,8 +67,8 @@ export function readYaml(
     }
     const values = documents.map((each) => asJsonFields(each.toJS({ maxAliasCount: ALIASES_MAX }) as Json));
     const isWhole = mistake === null;
-    const topologies = values.filter((each) => readTopology(each, isWhole, into));
-    return { isRead: readKubernetes(values, isWhole, into) || topologies.length > 0, mistake };
+    const topologies = values.filter((each) => readTopology(each, isWhole, parsed));
+    return { isRead: readKubernetes(values, isWhole, parsed) || topologies.length > 0, mistake };
   } catch {
     // Converting the YAML to values throws only for a faulty alias or excessively deep nesting.
     return { isRead: false, mistake: mistake ?? 0, alias: aliasFault(documents) };
@@ -87,7 +87,7 @@ function aliasFault(documents: readonly Document[]): AliasFault | undefined {
       Value: (_, { anchor }) => void anchors.add(anchor),
       Alias: (_, { source: name, range }) => {
         if (found?.fault !== 'no-anchor')
-          found = { fault: anchors.has(name) ? 'aliases' : 'no-anchor', at: range?.[0] ?? 0, name };
+          found = { fault: anchors.has(name) ? 'aliases' : 'no-anchor', offset: range?.[0] ?? 0, name };
       },
     });
   }
@@ -101,7 +101,7 @@ const ROLES = [
 ] as const;
 
 /** Reads tiup's `topology.yaml`, the output of `show-config`, or `meta.yaml`, which nests the same under `topology`. */
-function readTopology(document: JsonFields, isWhole: boolean, into: ParsedText): boolean {
+function readTopology(document: JsonFields, isWhole: boolean, parsed: ParsedText): boolean {
   const file = { ...document, ...asJsonFields(document['topology']) };
   const common = asJsonFields(file['server_configs']);
   const of = (role: string): JsonFields[] =>
@@ -121,7 +121,7 @@ function readTopology(document: JsonFields, isWhole: boolean, into: ParsedText):
       });
       const host = asJsonText(server['host']);
       if (asJsonText(server[portName]) !== '' && asNonNegativeNumber(server[portName]) === null)
-        reportBadCell(into, null, `${host}: ${portName}`, 'count', server[portName]);
+        reportBadCell(parsed, null, `${host}: ${portName}`, 'count', server[portName]);
       const address = `${host.includes(':') ? `[${host}]` : host}:${asNonNegativeNumber(server[portName]) ?? usual}`;
       return serverAtAddress(role, address, { labels: new Map(labels) }) ?? [];
     }),
@@ -130,22 +130,22 @@ function readTopology(document: JsonFields, isWhole: boolean, into: ParsedText):
   if (servers.length === 0) return false;
   // A topology file without PD, or without TiKV, is not a whole cluster but an input for tiup's `scale-out`.
   const isCluster = isWhole && of('pd').length > 0 && of('tikv').length > 0;
-  into.serverLists.push({
+  parsed.serverLists.push({
     servers,
     extent: isCluster ? 'all' : 'part',
     hasAllMembers: isCluster,
     isPlanned: true,
   });
-  if (isWhole && !isCluster) into.assumed.push(['assumed.scale-out']);
-  into.version = asJsonText(file['tidb_version']) || into.version;
+  if (isWhole && !isCluster) parsed.assumed.push(['assumed.scale-out']);
+  parsed.version = asJsonText(file['tidb_version']) || parsed.version;
   for (const [name, value] of config) {
     const [, section, setting = ''] =
       /^(replication|schedule|replication-mode)\.(?:dr-auto-sync\.)?([\w-]+)$/.exec(name) ?? [];
     if (section === 'replication-mode')
-      into.placement.mode.set(setting === section ? 'mode' : setting, value);
-    else if (section !== undefined) into.plannedConfig.set(setting, value);
+      parsed.placement.mode.set(setting === section ? 'mode' : setting, value);
+    else if (section !== undefined) parsed.plannedConfig.set(setting, value);
   }
-  into.kinds.add('layout');
+  parsed.kinds.add('layout');
   return true;
 }
 

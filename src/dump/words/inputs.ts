@@ -24,9 +24,9 @@ const EXPECTED: Readonly<Record<CellFormat, string>> = {
   'all-digits': 'all digits (scientific notation has rounded it; save the column as plain numbers)',
 };
 
-function places(unit: CellLocationKind, at: Ids): string {
-  if (at.length < 2) return at.length === 0 ? '' : `${unit} ${formatIds(at)}: `;
-  return `${formatInteger(at.length)} ${unit === 'entry' ? 'entries' : `${unit}s`} (${formatIds(at)}): `;
+function places(unit: CellLocationKind, ids: Ids): string {
+  if (ids.length < 2) return ids.length === 0 ? '' : `${unit} ${formatIds(ids)}: `;
+  return `${formatInteger(ids.length)} ${unit === 'entry' ? 'entries' : `${unit}s`} (${formatIds(ids)}): `;
 }
 
 /** English sentences on unsupported texts, and on what is assumed if a text is incomplete. */
@@ -73,12 +73,12 @@ export const inputSentences = {
   'read.cell': (
     name: string,
     unit: CellLocationKind,
-    at: number[],
+    ids: number[],
     field: string,
     form: CellFormat,
     got: string,
   ) =>
-    `${name}: ${places(unit, at)}\`${field}\`: expected ${EXPECTED[form]}, got ${got}${at.length > 1 ? ' in the first' : ''}.`,
+    `${name}: ${places(unit, ids)}\`${field}\`: expected ${EXPECTED[form]}, got ${got}${ids.length > 1 ? ' in the first' : ''}.`,
   'read.some-rows': (name: string, read: number, count: number) =>
     `${name}: ${formatInteger(read)} of the ${plural(count, 'row')} that tiup counts are there.`,
   'read.no-anchor': (name: string, line: number, alias: string) =>

@@ -47,7 +47,7 @@ function begin(spec: ChangefeedSpec): AdminOrderPlan {
   const plan = creation(spec);
   return {
     ...{ ...plan, subject: `creation/${spec.id}` },
-    look: (at, ageUs) => (at.standing.generations.has(spec.id) ? 'done' : plan.look(at, ageUs)),
+    look: (state, ageUs) => (state.commandState.generations.has(spec.id) ? 'done' : plan.look(state, ageUs)),
   };
 }
 
@@ -145,13 +145,13 @@ function move(changefeed: ChangefeedId, key: string, toProcess: ProcessId): Admi
         world,
       );
     },
-    look(at) {
-      const { world } = at;
+    look(state) {
+      const { world } = state;
       const { capture } = captureActor(world.process(toProcess)).status().capture;
       if (spanAt(changefeed, key, world)?.primary === capture) return 'done';
       const fails =
-        whyGone(changefeed, at) ??
-        whyNoSpanAtKey(changefeed, key, at) ??
+        whyGone(changefeed, state) ??
+        whyNoSpanAtKey(changefeed, key, state) ??
         whyCaptureTakesNoSpans(toProcess, world);
       return fails === null ? { waits: whyNoCdcOwner(world, changefeed) ?? NOT_YET } : { fails };
     },
@@ -185,11 +185,11 @@ function drain(process: ProcessId, isOwner: boolean): AdminOrderPlan {
  */
 export function expectedChangefeedState(
   changefeed: ChangefeedId,
-  { world, standing }: ActionPreconditionState,
+  { world, commandState }: ActionPreconditionState,
 ): { readonly info: ChangefeedSpec | null; readonly state: string } {
   let info = infoOfChangefeed(changefeed, world);
   let state = stateOfChangefeed(changefeed, world);
-  for (const { order, subject } of standing.orders.open) {
+  for (const { order, subject } of commandState.orders.open) {
     if (subject !== subjectOf(changefeed)) continue;
     if (order[0] === 'create') info = order[1];
     if (order[0] === 'update' && info !== null) info = { ...info, ...order[2] };
@@ -198,20 +198,22 @@ export function expectedChangefeedState(
   return { info, state };
 }
 
-export function hasPendingChangefeedRequests({ standing }: ActionPreconditionState): boolean {
-  return standing.orders.open.some(({ subject }) => subject?.startsWith(subjectOf('')) === true);
+export function hasPendingChangefeedRequests({ commandState }: ActionPreconditionState): boolean {
+  return commandState.orders.open.some(({ subject }) => subject?.startsWith(subjectOf('')) === true);
 }
 
 /** Why the changefeed has no span at `key`; null if it has one, or if the owner has not listed the spans yet. */
 export function whyNoSpanAtKey(
   changefeed: ChangefeedId,
   key: string,
-  at: ActionPreconditionState,
+  current: ActionPreconditionState,
 ): RefusalStatement | null {
-  const { state } = expectedChangefeedState(changefeed, at);
+  const { state } = expectedChangefeedState(changefeed, current);
   if (['stopped', 'failed', 'finished'].includes(state)) return ['no.spans-in-state', changefeed, state];
-  const hasSpans = (changefeedRowAtOwner(changefeed, at.world)?.spans.length ?? 0) > 0;
-  return hasSpans && spanAt(changefeed, key, at.world) === undefined ? ['no.span', changefeed, key] : null;
+  const hasSpans = (changefeedRowAtOwner(changefeed, current.world)?.spans.length ?? 0) > 0;
+  return hasSpans && spanAt(changefeed, key, current.world) === undefined
+    ? ['no.span', changefeed, key]
+    : null;
 }
 
 export function whyCaptureTakesNoSpans(process: ProcessId, world: World): RefusalStatement | null {
@@ -244,19 +246,19 @@ function toOwner(
   return {
     ...{ subject: subjectOf(changefeed), repeats: true },
     send: ({ world }) => tellOwner(message, world),
-    look(at): AdminOrderStatus {
-      if (isDone(at.world)) return 'done';
-      const fails = whyGone(changefeed, at);
-      return fails === null ? { waits: whyNoCdcOwner(at.world, changefeed) ?? NOT_YET } : { fails };
+    look(state): AdminOrderStatus {
+      if (isDone(state.world)) return 'done';
+      const fails = whyGone(changefeed, state);
+      return fails === null ? { waits: whyNoCdcOwner(state.world, changefeed) ?? NOT_YET } : { fails };
     },
   };
 }
 
 function whyGone(
   changefeed: ChangefeedId,
-  { world, standing }: ActionPreconditionState,
+  { world, commandState }: ActionPreconditionState,
 ): RefusalStatement | null {
-  const exists = standing.changefeeds.has(changefeed) || infoOfChangefeed(changefeed, world) !== null;
+  const exists = commandState.changefeeds.has(changefeed) || infoOfChangefeed(changefeed, world) !== null;
   return exists ? null : ['no.changefeed', changefeed];
 }
 
@@ -268,10 +270,10 @@ function tellOwner(message: ConsoleMessage, world: World): void {
 /** Returns the span that contains `key`, according to the owner. */
 function spanAt(changefeed: ChangefeedId, key: string, world: World) {
   // Compare encoded keys, as the store does: t3_r10 comes after t3_r9.
-  const at = encodeRawKey(key);
+  const encoded = encodeRawKey(key);
   return changefeedRowAtOwner(changefeed, world)?.spans.find(
     ({ startWords, endWords }) =>
-      (startWords === '−∞' || encodeRawKey(startWords) <= at) &&
-      (endWords === '+∞' || at < encodeRawKey(endWords)),
+      (startWords === '−∞' || encodeRawKey(startWords) <= encoded) &&
+      (endWords === '+∞' || encoded < encodeRawKey(endWords)),
   );
 }

@@ -50,23 +50,23 @@ export const CHANGEFEED_HANDLERS = {
   createChangefeed: {
     whyNot: (
       { changefeed, startKey = '', endKey = '', sink, startTs, targetTs, filter },
-      { scenario, world, standing },
+      { scenario, world, commandState },
     ) => {
       const problem =
         whyNoSink(sink ?? DEFAULT_SINK, scenario, world) ??
-        whyFilterIsRefused(changefeed, filter, { scenario, world, standing }) ??
-        whyNoStart(startTs, targetTs, { scenario, world, standing });
+        whyFilterIsRefused(changefeed, filter, { scenario, world, commandState }) ??
+        whyNoStart(startTs, targetTs, { scenario, world, commandState });
       if (problem !== null) return problem;
-      if (standing.changefeeds.has(changefeed)) return ['no.changefeed-twice', changefeed];
+      if (commandState.changefeeds.has(changefeed)) return ['no.changefeed-twice', changefeed];
       if (endKey !== '' && encodeRawKey(startKey) >= encodeRawKey(endKey))
         return ['no.key-in-range', startKey, endKey];
       return whyNoCapture(world);
     },
-    perform: ({ changefeed, startKey = '', endKey = '', startTs = 'now', sink, targetTs, filter }, on) => {
-      const { standing } = on;
-      standing.changefeeds = new Set([...standing.changefeeds, changefeed]);
-      const start = startOf(startTs, { sink, ...changefeedFilterField(filter) }, on);
-      const generation = standing.generations.get(changefeed) ?? 0;
+    perform: ({ changefeed, startKey = '', endKey = '', startTs = 'now', sink, targetTs, filter }, ctx) => {
+      const { commandState } = ctx;
+      commandState.changefeeds = new Set([...commandState.changefeeds, changefeed]);
+      const start = startOf(startTs, { sink, ...changefeedFilterField(filter) }, ctx);
+      const generation = commandState.generations.get(changefeed) ?? 0;
       const spec = {
         ...{ id: changefeed, startKey, endKey, spans: 1 },
         ...changefeedFilterField(filter),
@@ -75,92 +75,92 @@ export const CHANGEFEED_HANDLERS = {
         ...(targetTs === undefined ? {} : { targetTs: tsOf(targetTs) }),
         ...(generation === 0 ? {} : { generation }),
       };
-      on.give(['create', spec, standing.jobs.length]);
+      ctx.give(['create', spec, commandState.jobs.length]);
     },
   },
   pauseChangefeed: {
-    whyNot: ({ changefeed }, at) =>
-      whyNoChangefeed(changefeed, at) ??
-      (expectedChangefeedState(changefeed, at).state === 'stopped'
+    whyNot: ({ changefeed }, state) =>
+      whyNoChangefeed(changefeed, state) ??
+      (expectedChangefeedState(changefeed, state).state === 'stopped'
         ? ['no.changefeed-running', changefeed]
         : null),
     perform: ({ changefeed }, { give }) => give(['pause', changefeed]),
   },
   resumeChangefeed: {
-    whyNot: ({ changefeed, overwriteCheckpointTs: from }, at) => {
-      const missing = whyNoChangefeed(changefeed, at);
+    whyNot: ({ changefeed, overwriteCheckpointTs: from }, state) => {
+      const missing = whyNoChangefeed(changefeed, state);
       if (missing !== null) return missing;
-      if (!hasStopped(changefeed, at)) return ['no.changefeed-stopped', changefeed];
+      if (!hasStopped(changefeed, state)) return ['no.changefeed-stopped', changefeed];
       if (from === undefined) return null;
-      if (from !== 'now' && isFuture(from, at.world)) return ['no.future-checkpoint'];
-      return hasSyncpointsOrRedo(infoOfChangefeed(changefeed, at.world) ?? {})
+      if (from !== 'now' && isFuture(from, state.world)) return ['no.future-checkpoint'];
+      return hasSyncpointsOrRedo(infoOfChangefeed(changefeed, state.world) ?? {})
         ? ['no.overwrite', changefeed]
         : null;
     },
-    perform: ({ changefeed, overwriteCheckpointTs: from }, on) => {
-      on.give(['resume', changefeed, from === undefined || from === 'now' ? from : tsOf(from)]);
+    perform: ({ changefeed, overwriteCheckpointTs: from }, ctx) => {
+      ctx.give(['resume', changefeed, from === undefined || from === 'now' ? from : tsOf(from)]);
     },
   },
   removeChangefeed: {
-    whyNot: ({ changefeed }, at) => whyNoChangefeed(changefeed, at),
-    perform: ({ changefeed }, on) => {
-      const { standing } = on;
-      standing.changefeeds = new Set([...standing.changefeeds].filter((each) => each !== changefeed));
-      const generation = (standing.generations.get(changefeed) ?? 0) + 1;
-      standing.generations = new Map(standing.generations).set(changefeed, generation);
-      on.give(['remove', changefeed]);
+    whyNot: ({ changefeed }, state) => whyNoChangefeed(changefeed, state),
+    perform: ({ changefeed }, ctx) => {
+      const { commandState } = ctx;
+      commandState.changefeeds = new Set([...commandState.changefeeds].filter((each) => each !== changefeed));
+      const generation = (commandState.generations.get(changefeed) ?? 0) + 1;
+      commandState.generations = new Map(commandState.generations).set(changefeed, generation);
+      ctx.give(['remove', changefeed]);
     },
   },
   updateChangefeed: {
-    whyNot: ({ changefeed, sink, targetTs, filter }, at) => {
-      const missing = whyNoChangefeed(changefeed, at) ?? whyFilterIsRefused(changefeed, filter, at);
+    whyNot: ({ changefeed, sink, targetTs, filter }, state) => {
+      const missing = whyNoChangefeed(changefeed, state) ?? whyFilterIsRefused(changefeed, filter, state);
       if (missing !== null) return missing;
       // Like TiCDC, refuse to update a changefeed unless it is stopped or failed: ErrChangefeedUpdateRefused.
-      if (!hasStopped(changefeed, at)) return ['no.changefeed-stopped', changefeed];
+      if (!hasStopped(changefeed, state)) return ['no.changefeed-stopped', changefeed];
       if ((sink ?? targetTs ?? filter) === undefined) return ['no.change'];
       if (sink === undefined) return null;
       // Refuse to move a changefeed with a redo log or syncpoints to another target: those would continue, although the downstream cluster
       // that they are for would get no more writes.
       if (
-        !sameDownstream(sink, sinkOfChangefeed(changefeed, at.world)) &&
-        hasSyncpointsOrRedo(infoOfChangefeed(changefeed, at.world) ?? {})
+        !sameDownstream(sink, sinkOfChangefeed(changefeed, state.world)) &&
+        hasSyncpointsOrRedo(infoOfChangefeed(changefeed, state.world) ?? {})
       )
         return ['no.redo-elsewhere'];
-      return whyNoSink(sink, at.scenario, at.world);
+      return whyNoSink(sink, state.scenario, state.world);
     },
-    perform: ({ changefeed, sink, targetTs, filter }, on) => {
+    perform: ({ changefeed, sink, targetTs, filter }, ctx) => {
       const change = {
         ...changefeedFilterField(filter),
         ...(sink === undefined ? {} : { sink }),
         ...(targetTs === undefined ? {} : { targetTs: tsOf(targetTs) }),
       };
-      on.give(['update', changefeed, change, on.standing.jobs.length]);
+      ctx.give(['update', changefeed, change, ctx.commandState.jobs.length]);
     },
   },
   splitSpans: {
-    whyNot: ({ changefeed, by, key }, at) => {
-      const missing = whyNoChangefeed(changefeed, at);
+    whyNot: ({ changefeed, by, key }, state) => {
+      const missing = whyNoChangefeed(changefeed, state);
       if (missing !== null) return missing;
-      const target = parseSinkUri(sinkOfChangefeed(changefeed, at.world));
+      const target = parseSinkUri(sinkOfChangefeed(changefeed, state.world));
       if (target.ok && sinkTraits(target.value).wholeTables) return ['no.whole-tables', changefeed];
       // The downstream cluster gets each transaction whole, so a table must stay in one span.
       if (key !== undefined && target.ok && target.value.kind === 'tikv' && isRecordKey(key))
         return ['no.whole-tables', changefeed];
       if (key !== undefined) return by === undefined ? null : ['no.change'];
-      return boundsFor(changefeed, by, at.world).length === 0 ? ['no.second-region', changefeed] : null;
+      return boundsFor(changefeed, by, state.world).length === 0 ? ['no.second-region', changefeed] : null;
     },
-    perform: ({ changefeed, by, key }, on) => {
-      const { world } = on;
-      const before = expectedChangefeedState(changefeed, on).info?.splitKeys ?? [];
+    perform: ({ changefeed, by, key }, ctx) => {
+      const { world } = ctx;
+      const before = expectedChangefeedState(changefeed, ctx).info?.splitKeys ?? [];
       const splitKeys = key === undefined ? boundsFor(changefeed, by, world) : [...before, key];
-      on.give(['update', changefeed, { splitKeys }, 0]);
+      ctx.give(['update', changefeed, { splitKeys }, 0]);
     },
   },
   moveSpan: {
-    whyNot: ({ changefeed, key, to }, at) =>
-      whyNoTarget(to, at.world, changefeed) ??
-      whyNoChangefeed(changefeed, at) ??
-      whyNoSpanAtKey(changefeed, key, at),
+    whyNot: ({ changefeed, key, to }, state) =>
+      whyNoTarget(to, state.world, changefeed) ??
+      whyNoChangefeed(changefeed, state) ??
+      whyNoSpanAtKey(changefeed, key, state),
     whyNotAnew: ({ to }, { world }) => whyCaptureTakesNoSpans(to, world),
     perform: ({ changefeed, key, to }, { give }) => give(['move', changefeed, key, to]),
   },
@@ -173,11 +173,11 @@ export const CHANGEFEED_HANDLERS = {
     perform: ({ process }, { world, give }) => give(['drain', process, cdcOwner(world) === process]),
   },
   addCapture: {
-    whyNot: ({ az: zone }, { scenario, world, standing }) => {
+    whyNot: ({ az: zone }, { scenario, world, commandState }) => {
       const { length } = captureProcesses(world);
       // A cluster that started without captures has no etcd for a new capture to join.
       if (length === 0) return ['no.captures'];
-      if (standing.lost) return ['no.upstream', nextCaptureId(world)];
+      if (commandState.lost) return ['no.upstream', nextCaptureId(world)];
       return (
         whyNoZone(zone, zoneIds(scenario, world)) ??
         (length < LIMITS.captures ? null : ['no.more-captures', LIMITS.captures])
@@ -192,12 +192,12 @@ export const CHANGEFEED_HANDLERS = {
 function startOf(
   startTs: NonNullable<ActionOf['createChangefeed']['startTs']>,
   target: SinkAndFilter,
-  at: ActionPreconditionState,
+  state: ActionPreconditionState,
 ): Ts | 'now' | 'beginning' {
-  const { standing } = at;
-  if (startTs === 'now') return schemaCopyTs(target, at) ?? startTs;
+  const { commandState } = state;
+  if (startTs === 'now') return schemaCopyTs(target, state) ?? startTs;
   if (startTs === 'beginning') return startTs;
-  return startTs === 'backup' ? must(standing.failover?.backupTs, 'backup ts') : tsOf(startTs);
+  return startTs === 'backup' ? must(commandState.failover?.backupTs, 'backup ts') : tsOf(startTs);
 }
 
 /** Converts a time on PD's clock in µs, or a TSO, to a timestamp. */
@@ -212,9 +212,9 @@ function isFuture(moment: number | RealTsoText, world: World): boolean {
 function whyNoStart(
   startTs: ActionOf['createChangefeed']['startTs'],
   targetTs: number | RealTsoText | undefined,
-  { world, standing }: ActionPreconditionState,
+  { world, commandState }: ActionPreconditionState,
 ): RefusalStatement | null {
-  if (startTs === 'backup' && (standing.failover?.backupTs ?? null) === null) return ['no.backup'];
+  if (startTs === 'backup' && (commandState.failover?.backupTs ?? null) === null) return ['no.backup'];
   if (startTs === undefined || startTs === 'now' || startTs === 'beginning' || startTs === 'backup')
     return null;
   if (isFuture(startTs, world)) return ['no.future-start'];
@@ -223,11 +223,11 @@ function whyNoStart(
 
 function whyNoChangefeed(
   changefeed: ChangefeedId,
-  { world, standing }: ActionPreconditionState,
+  { world, commandState }: ActionPreconditionState,
 ): RefusalStatement | null {
   return (
     whyNoCapture(world, changefeed) ??
-    (standing.changefeeds.has(changefeed) ? null : ['no.changefeed', changefeed])
+    (commandState.changefeeds.has(changefeed) ? null : ['no.changefeed', changefeed])
   );
 }
 
@@ -252,8 +252,8 @@ function whyNoSink(sink: string, { cluster }: ScenarioDoc, world: World): Refusa
   return kind === server.kind ? null : ['no.sink', `${server.id} is a ${serverTraitsOf(kind).name}`];
 }
 
-function hasStopped(changefeed: ChangefeedId, at: ActionPreconditionState): boolean {
-  const { state } = expectedChangefeedState(changefeed, at);
+function hasStopped(changefeed: ChangefeedId, current: ActionPreconditionState): boolean {
+  const { state } = expectedChangefeedState(changefeed, current);
   return state === 'stopped' || state === 'failed';
 }
 

@@ -88,7 +88,7 @@ test('a replica moves to a store without one, and the inspector tells who votes'
 
 test('an impossible action is refused with the reason, and nothing happens', () => {
   const engine = engineAt(FULL_CLUSTER_SCENARIO, 2 * S);
-  const before = { print: engine.fingerprint, commands: engine.doc.commands };
+  const before = { fingerprint: engine.fingerprint, commands: engine.doc.commands };
   const reasons: readonly [Action, RegExp][] = [
     [{ do: 'splitRegion', region: 99 }, /no Region 99/],
     [{ do: 'splitRegion', region: 2, key: 'zz' }, /not inside Region 2/],
@@ -117,7 +117,7 @@ test('an impossible action is refused with the reason, and nothing happens', () 
     if (!result.ok) expect(refusalText(result.error)).toMatch(reason);
     expect(refusalText(engine.impossible(action))).toMatch(reason);
   }
-  expect(engine.fingerprint).toBe(before.print);
+  expect(engine.fingerprint).toBe(before.fingerprint);
   expect(engine.doc.commands).toBe(before.commands);
   expect(engine.act({ do: 'kill', process: 'pd-1' }).ok).toBe(true);
   expect(refusalText(engine.impossible({ do: 'splitRegion', region: 1 }))).toMatch(/PD has no leader/);

@@ -18,8 +18,8 @@ import { isEndless } from '../../scenario/workloads/traits.ts';
 /** Handlers that begin and heal the faults of the catalogue. The kernel combines the effects of the active faults. */
 export const FAULT_HANDLERS = {
   fault: {
-    whyNot: (action, { scenario, world, standing }) => {
-      if (standing.faults.some(({ id }) => id === action.id)) return ['no.fault-twice', action.id];
+    whyNot: (action, { scenario, world, commandState }) => {
+      if (commandState.faults.some(({ id }) => id === action.id)) return ['no.fault-twice', action.id];
       const kind = findFault(action.fault);
       if (!kind.ok) return kind.error;
       const params = kind.value.check(action.with);
@@ -34,11 +34,11 @@ export const FAULT_HANDLERS = {
       const [effect] = kind.value.effects(params.value, { zones });
       return effect?.type === 'writes-refused' ? whyNoError(effect, world) : null;
     },
-    perform: (action, { scenario, world, standing }) => {
+    perform: (action, { scenario, world, commandState }) => {
       const { id, fault } = action;
       const { kind, params } = checked(action);
       const says = kind.says(params);
-      standing.faults = [...standing.faults, { id, fault, says, since: world.now }];
+      commandState.faults = [...commandState.faults, { id, fault, says, since: world.now }];
       world.trace('', { kind: 'fault.began', id, fault, says });
       world.beginFault(id, kind.effects(params, { zones: zoneIds(scenario, world) }));
     },
@@ -48,24 +48,24 @@ export const FAULT_HANDLERS = {
     },
   },
   heal: {
-    whyNot: ({ id }, { standing }) =>
-      standing.faults.some((fault) => fault.id === id) ? null : ['no.fault', id],
-    perform: ({ id }, { world, standing }) => {
-      for (const { fault, says } of standing.faults.filter((each) => each.id === id))
+    whyNot: ({ id }, { commandState }) =>
+      commandState.faults.some((fault) => fault.id === id) ? null : ['no.fault', id],
+    perform: ({ id }, { world, commandState }) => {
+      for (const { fault, says } of commandState.faults.filter((each) => each.id === id))
         world.trace('', { kind: 'fault.healed', id, fault, says });
-      standing.faults = standing.faults.filter((each) => each.id !== id);
+      commandState.faults = commandState.faults.filter((each) => each.id !== id);
       world.healFault(id);
     },
   },
   reroll: { whyNot: () => null, perform: ({ salt }, { world }) => world.reroll(salt) },
   expectRecovery: {
-    whyNot: (_, { scenario, standing }) =>
-      standing.isContinued || scenario.workload.some(isEndless) ? ['no.endless-load'] : null,
-    perform: (_, on) => {
+    whyNot: (_, { scenario, commandState }) =>
+      commandState.isContinued || scenario.workload.some(isEndless) ? ['no.endless-load'] : null,
+    perform: (_, ctx) => {
       // A workload that plans a number of operations would never end without load.
-      if (on.standing.load?.times === 0) setLoad(1, on);
-      rollBackOpenTxns(on);
-      beginRecoveryCheck(on);
+      if (ctx.commandState.load?.times === 0) setLoad(1, ctx);
+      rollBackOpenTxns(ctx);
+      beginRecoveryCheck(ctx);
     },
   },
 } satisfies Partial<ActionHandlers>;

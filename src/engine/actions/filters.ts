@@ -13,11 +13,11 @@ export function changefeedFilterField(text: string | undefined): { readonly filt
 export function whyFilterIsRefused(
   changefeed: ChangefeedId,
   text: string | undefined,
-  { scenario: { cluster }, world, standing }: ActionPreconditionState,
+  { scenario: { cluster }, world, commandState }: ActionPreconditionState,
 ): RefusalStatement | null {
   if (text === undefined) return null;
   if (cluster.tables === undefined) return ['no.filter-tables'];
-  if (!standing.changefeeds.has(changefeed)) return null;
+  if (!commandState.changefeeds.has(changefeed)) return null;
   const isReadByViews = cluster.streaming?.some((each) => each.changefeed === changefeed) === true;
   return isReadByViews || hasSyncpointsOrRedo(infoOfChangefeed(changefeed, world) ?? {})
     ? ['no.filter-fixed', changefeed]

@@ -43,7 +43,7 @@ export interface StateFromCommands {
   /** The state of disaster recovery; null until the first backup, recovery or switchover. */
   failover: Failover | null;
   /** The pending check that the cluster recovers, begun by an `expectRecovery` command; null if none awaits its verdict. */
-  demand: PendingRecoveryCheck | null;
+  recoveryCheck: PendingRecoveryCheck | null;
   /** True once a `continueRun` command has made the workloads endless. */
   isContinued: boolean;
   /** The factor of the last `setLoad` command, and its time; null without one. */
@@ -54,12 +54,12 @@ export interface StateFromCommands {
 export interface ActionPreconditionState {
   readonly scenario: ScenarioDoc;
   readonly world: World;
-  readonly standing: Readonly<StateFromCommands>;
+  readonly commandState: Readonly<StateFromCommands>;
 }
 
 /** What an action's handler works with: the state that it may change, and functions that send admin requests to servers. */
 export interface ActionContext extends ActionPreconditionState {
-  readonly standing: StateFromCommands;
+  readonly commandState: StateFromCommands;
   /** Tracks what the run still expects. The run is drained only when every expected changefeed has caught up. */
   readonly progress: {
     expectChangefeed(id: ChangefeedId): void;
@@ -77,14 +77,14 @@ export interface ActionContext extends ActionPreconditionState {
 /** Validates and performs one kind of action. The action's syntax and description are declared in `src/model/actions/`. */
 export interface ActionHandler<K extends ActionKind> {
   /** Why the action cannot be carried out now; null if it can. */
-  readonly whyNot: (action: ActionOf[K], at: ActionPreconditionState) => RefusalStatement | null;
+  readonly whyNot: (action: ActionOf[K], state: ActionPreconditionState) => RefusalStatement | null;
   /**
    * Why a user may not perform this action now. A scenario may still contain it, because saved links have such actions and must replay; the
    * report then mentions the reason.
    */
-  readonly whyNotAnew?: (action: ActionOf[K], at: ActionPreconditionState) => RefusalStatement | null;
+  readonly whyNotAnew?: (action: ActionOf[K], state: ActionPreconditionState) => RefusalStatement | null;
   /** Does what an operator of the real system would do. Call only if `whyNot` returned null, and inside `world.external`. */
-  readonly perform: (action: ActionOf[K], on: ActionContext) => void;
+  readonly perform: (action: ActionOf[K], ctx: ActionContext) => void;
   /** Describes a valid action, with names looked up in `world`. Omitted if the action's own fields are enough. */
   readonly says?: (action: ActionOf[K], world: World) => ActionStatement;
 }

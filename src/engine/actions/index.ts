@@ -41,18 +41,24 @@ const HANDLERS: ActionHandlers = {
 };
 
 /** Why `action` cannot be carried out now; null when it can. */
-export function whyActionIsImpossible(action: Action, at: ActionPreconditionState): RefusalStatement | null {
+export function whyActionIsImpossible(
+  action: Action,
+  state: ActionPreconditionState,
+): RefusalStatement | null {
   return (
-    whyRefusedAfterSwitchover(action.do, at) ??
-    whyRefusedInBdrMode(action, at) ??
-    whyRefusedInRedoDrill(action, at) ??
-    judged(action.do, action, at)
+    whyRefusedAfterSwitchover(action.do, state) ??
+    whyRefusedInBdrMode(action, state) ??
+    whyRefusedInRedoDrill(action, state) ??
+    judged(action.do, action, state)
   );
 }
 
 /** Why a user may not give `action` now, although a document may contain it; null if the user may. */
-export function whyUserActionIsRefused(action: Action, at: ActionPreconditionState): RefusalStatement | null {
-  return judgedAnew(action.do, action, at);
+export function whyUserActionIsRefused(
+  action: Action,
+  state: ActionPreconditionState,
+): RefusalStatement | null {
+  return judgedAnew(action.do, action, state);
 }
 
 /** Describes a valid action, with names looked up in `world`. */
@@ -61,24 +67,24 @@ export function describeActionWithNames(action: Action, world: World): ActionSta
 }
 
 /** Does what an operator of the real system would do. Call only if `whyActionIsImpossible` returned null, and inside `world.external`. */
-export function performAction(action: Action, on: ActionContext): void {
-  carryOut(action.do, action, on);
+export function performAction(action: Action, ctx: ActionContext): void {
+  carryOut(action.do, action, ctx);
 }
 
 function judged<K extends ActionKind>(
   kind: K,
   action: ActionOf[K],
-  at: ActionPreconditionState,
+  state: ActionPreconditionState,
 ): RefusalStatement | null {
-  return HANDLERS[kind].whyNot(action, at);
+  return HANDLERS[kind].whyNot(action, state);
 }
 
 function judgedAnew<K extends ActionKind>(
   kind: K,
   action: ActionOf[K],
-  at: ActionPreconditionState,
+  state: ActionPreconditionState,
 ): RefusalStatement | null {
-  return HANDLERS[kind].whyNotAnew?.(action, at) ?? null;
+  return HANDLERS[kind].whyNotAnew?.(action, state) ?? null;
 }
 
 function saidBy<K extends ActionKind>(
@@ -89,6 +95,6 @@ function saidBy<K extends ActionKind>(
   return HANDLERS[kind].says?.(action, world);
 }
 
-function carryOut<K extends ActionKind>(kind: K, action: ActionOf[K], on: ActionContext): void {
-  HANDLERS[kind].perform(action, on);
+function carryOut<K extends ActionKind>(kind: K, action: ActionOf[K], ctx: ActionContext): void {
+  HANDLERS[kind].perform(action, ctx);
 }

@@ -49,7 +49,7 @@ function whyNoFlight(
 ): RefusalStatement | null {
   const flight = world.flight(message);
   if (flight === null) return ['no.message', message];
-  return isLossForecast(world.prospect(flight)) ? ['no.message-arrives', message] : (judge?.(flight) ?? null);
+  return isLossForecast(world.forecast(flight)) ? ['no.message-arrives', message] : (judge?.(flight) ?? null);
 }
 
 function isRaft(flight: Delivery): boolean {

@@ -44,9 +44,9 @@ export function sinkAndFilterAfterUpdate(
  * Returns the timestamp as of which table definitions would now be copied to a changefeed's new target; null if no copy is made. The
  * changefeed must start there, because a schema change between the copy and the owner's "now" would be lost.
  */
-export function schemaCopyTs(target: SinkAndFilter, at: ActionPreconditionState): Ts | null {
-  const { tso } = pdOf(at.world).status();
-  return needsCopy(target, at) && whyPdIsUnavailable(at.world) === null && tso !== TS_ZERO ? tso : null;
+export function schemaCopyTs(target: SinkAndFilter, state: ActionPreconditionState): Ts | null {
+  const { tso } = pdOf(state.world).status();
+  return needsCopy(target, state) && whyPdIsUnavailable(state.world) === null && tso !== TS_ZERO ? tso : null;
 }
 
 /**
@@ -69,8 +69,9 @@ export function withSchemaCopy(
   begun: number,
   startOf: (world: World) => Start,
 ): AdminOrderPlan {
-  const mustWait = (at: ActionPreconditionState) =>
-    needsCopy(targetOf(at.world), at) && at.standing.jobs.slice(0, begun).some((job) => !('ts' in job));
+  const mustWait = (state: ActionPreconditionState) =>
+    needsCopy(targetOf(state.world), state) &&
+    state.commandState.jobs.slice(0, begun).some((job) => !('ts' in job));
   return {
     ...plan,
     send(stage, isFirst) {
@@ -78,7 +79,7 @@ export function withSchemaCopy(
       copy(targetOf(stage.world), startOf(stage.world), stage);
       plan.send(stage, isFirst);
     },
-    look: (at, ageUs) => (mustWait(at) ? { waits: ['no.schema-to-copy'] } : plan.look(at, ageUs)),
+    look: (state, ageUs) => (mustWait(state) ? { waits: ['no.schema-to-copy'] } : plan.look(state, ageUs)),
   };
 }
 
@@ -96,14 +97,14 @@ function needsCopy({ sink, filter }: SinkAndFilter, { scenario, world }: ActionP
  * Adds the sink's server and copies the table definitions. Skips a table that another changefeed already replicates there, since that
  * changefeed may still have to execute its CREATE or RENAME.
  */
-function copy({ sink, filter }: SinkAndFilter, start: Start, at: ActionPreconditionState): void {
+function copy({ sink, filter }: SinkAndFilter, start: Start, state: ActionPreconditionState): void {
   if (sink === undefined) return;
-  const { scenario, world, standing } = at;
-  const tables = tablesPassingFilter(filter, tablesAsOf(start, at));
+  const { scenario, world, commandState } = state;
+  const tables = tablesPassingFilter(filter, tablesAsOf(start, state));
   addSinkTargetServer(sink, new WorldBuilder(scenario, world), tables);
   const server = sqlTargetOf(sink)?.server;
   if (server === undefined || filter === undefined) return;
-  const writers = [...standing.changefeeds]
+  const writers = [...commandState.changefeeds]
     .flatMap((id) => infoOfChangefeed(id, world) ?? [])
     .filter((info) => sqlTargetOf(info.sink)?.server === server);
   sqlServerActor(world.process(server)).create(
@@ -111,8 +112,10 @@ function copy({ sink, filter }: SinkAndFilter, start: Start, at: ActionPrecondit
   );
 }
 
-function tablesAsOf(start: Start, { scenario, standing }: ActionPreconditionState) {
-  const jobs = standing.jobs.filter((job): job is CommittedDdlJob => 'ts' in job).sort((a, b) => a.ts - b.ts);
+function tablesAsOf(start: Start, { scenario, commandState }: ActionPreconditionState) {
+  const jobs = commandState.jobs
+    .filter((job): job is CommittedDdlJob => 'ts' in job)
+    .sort((a, b) => a.ts - b.ts);
   const ts = typeof start === 'number' ? start : { now: TS_MAX, beginning: TS_ZERO }[start];
   return tablesAt({ initial: initialTables(scenario.cluster.tables), jobs }, ts);
 }

@@ -21,7 +21,7 @@ export interface AdminOrderOrigin {
 export interface PendingAdminOrder {
   readonly order: AdminOrder;
   readonly subject: string | null;
-  readonly giver: AdminOrderOrigin;
+  readonly source: AdminOrderOrigin;
   /** When the request was first sent; null while it waits for an earlier request about the same thing, such as the same changefeed. */
   readonly sentAt: SimTime | null;
   readonly nextAt: SimTime;
@@ -66,16 +66,16 @@ export class AdminOrderTracker {
   }
 
   /** Adds an operator's request, and sends it unless an earlier request with the same `subject` is still open. Call inside `world.external`. */
-  give(order: AdminOrder, giver: AdminOrderOrigin, on: ActionContext): void {
+  give(order: AdminOrder, source: AdminOrderOrigin, ctx: ActionContext): void {
     const { subject = null, replaces = false } = planOfAdminOrder(order);
     const isRival = (each: PendingAdminOrder) => subject !== null && each.subject === subject;
     if (replaces) this.openNow = this.openNow.filter((each) => !isRival(each));
     const earlier = this.openNow.find(isRival);
-    const added: PendingAdminOrder = { order, subject, giver, sentAt: null, nextAt: Infinity, heard: null };
+    const added: PendingAdminOrder = { order, subject, source, sentAt: null, nextAt: Infinity, heard: null };
     this.openNow = [...this.openNow, added];
-    if (earlier === undefined) this.send(added, on);
+    if (earlier === undefined) this.send(added, ctx);
     // Check the earlier request about the same subject now, since it may have ended after its last check.
-    else this.update(earlier, { nextAt: on.world.now });
+    else this.update(earlier, { nextAt: ctx.world.now });
   }
 
   /**
@@ -96,39 +96,39 @@ export class AdminOrderTracker {
   }
 
   /** Checks one pending admin request that is due, and resends it or marks it as done or failed. Returns false if none is due. */
-  lookAfterNext(on: ActionContext): boolean {
-    const { world } = on;
+  lookAfterNext(ctx: ActionContext): boolean {
+    const { world } = ctx;
     const due = this.openNow.find(({ nextAt }) => nextAt <= world.now);
     if (due === undefined) return false;
-    const { subject, giver } = due;
+    const { subject, source } = due;
     const { repeats = false, onDone } = planOfAdminOrder(due.order);
-    const status = statusOf(due, on);
+    const status = statusOf(due, ctx);
     if (status !== 'done' && 'waits' in status) {
-      if (repeats) world.external(() => this.send(due, on));
+      if (repeats) world.external(() => this.send(due, ctx));
       else this.update(due, { nextAt: world.now + LOOK_EVERY_US });
       return true;
     }
     this.openNow = this.openNow.filter((each) => each !== due);
     if (status !== 'done')
-      this.failed = [...this.failed, { ...giver, order: due.order, state: 'failed', why: status.fails }];
-    else if (onDone !== undefined) world.external(() => onDone(on));
+      this.failed = [...this.failed, { ...source, order: due.order, state: 'failed', why: status.fails }];
+    else if (onDone !== undefined) world.external(() => onDone(ctx));
     const next = this.openNow.find((each) => each.sentAt === null && each.subject === subject);
-    if (next !== undefined) world.external(() => this.send(next, on));
+    if (next !== undefined) world.external(() => this.send(next, ctx));
     return true;
   }
 
   /** Returns the operator's requests that failed or still wait. A request queued behind another reports that request's reason. */
-  unfinished(at: ActionPreconditionState): UnfinishedAdminOrder[] {
+  unfinished(state: ActionPreconditionState): UnfinishedAdminOrder[] {
     const waiting = this.openNow.flatMap((open): UnfinishedAdminOrder[] => {
       const first = this.openNow.find(({ subject }) => subject === open.subject);
-      const status = statusOf(open.sentAt === null ? (first ?? open) : open, at);
+      const status = statusOf(open.sentAt === null ? (first ?? open) : open, state);
       if (status === 'done')
         return open.sentAt === null
-          ? [{ ...open.giver, order: open.order, state: 'waiting', why: ['no.done-by-owner'] }]
+          ? [{ ...open.source, order: open.order, state: 'waiting', why: ['no.done-by-owner'] }]
           : [];
       return [
         {
-          ...open.giver,
+          ...open.source,
           order: open.order,
           state: 'waiting',
           why: 'waits' in status ? status.waits : status.fails,
@@ -143,10 +143,10 @@ export class AdminOrderTracker {
   }
 
   /** Sends an admin request. It is marked as sent first, because a server may answer during the call. */
-  private send(open: PendingAdminOrder, on: ActionContext): void {
-    const { now } = on.world;
+  private send(open: PendingAdminOrder, ctx: ActionContext): void {
+    const { now } = ctx.world;
     this.update(open, { sentAt: open.sentAt ?? now, nextAt: now + LOOK_EVERY_US });
-    planOfAdminOrder(open.order).send(on, open.sentAt === null);
+    planOfAdminOrder(open.order).send(ctx, open.sentAt === null);
   }
 
   private update(open: PendingAdminOrder, change: Partial<PendingAdminOrder>): void {
@@ -160,9 +160,9 @@ export class AdminOrderTracker {
  */
 function statusOf(
   { order, sentAt, heard }: PendingAdminOrder,
-  at: ActionPreconditionState,
+  state: ActionPreconditionState,
 ): AdminOrderStatus {
   if (heard === 'done') return heard;
-  const seen = planOfAdminOrder(order).look(at, at.world.now - (sentAt ?? at.world.now));
+  const seen = planOfAdminOrder(order).look(state, state.world.now - (sentAt ?? state.world.now));
   return seen === 'done' ? seen : (heard ?? seen);
 }

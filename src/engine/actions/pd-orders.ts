@@ -43,8 +43,8 @@ export const PD_ADMIN_ORDER_PLANS = {
   /** Waits for a rolling restart to end. The restart's steps are in `rolling-restart.ts`. */
   rolling: (): AdminOrderPlan => ({
     send: () => {},
-    look: ({ world, standing }) =>
-      standing.rolling === null ? 'done' : { waits: whyPdIsUnavailable(world) ?? ['no.rolling-end'] },
+    look: ({ world, commandState }) =>
+      commandState.rolling === null ? 'done' : { waits: whyPdIsUnavailable(world) ?? ['no.rolling-end'] },
   }),
 };
 
@@ -79,7 +79,7 @@ function leave(store: StoreId, leaving: boolean): AdminOrderPlan {
     ({ stores }) => stores.has(store) && (stores.get(store)?.leaving !== undefined) === leaving,
     (world) => {
       const { state } = pdOf(world);
-      if ((state.storeStanding(store)?.state !== 'Up') === leaving) return null;
+      if ((state.storeStatus(store)?.state !== 'Up') === leaving) return null;
       return leaving ? state.whyNotLeave(store) : state.whyNotStay(store);
     },
   );

@@ -14,12 +14,12 @@ export interface AdminOrderPlan {
   /** If set, the request is sent again until it has taken effect, so it must be idempotent. */
   readonly repeats?: true;
   /** Sends the operator's request. May do nothing while no server can take the request. */
-  readonly send: (on: ActionContext, isFirst: boolean) => void;
+  readonly send: (ctx: ActionContext, isFirst: boolean) => void;
   /** Returns whether the operator's request is done, waiting or failed, judged by the cluster's state. Has no side effects. */
-  readonly look: (at: ActionPreconditionState, ageUs: number) => AdminOrderStatus;
+  readonly look: (state: ActionPreconditionState, ageUs: number) => AdminOrderStatus;
   /** Detects the end of a request that only a trace event reveals. Returns null if `event` says nothing about the request. */
   readonly hear?: (event: TraceEvent) => AdminOrderStatus | null;
-  readonly onDone?: (on: ActionContext) => void;
+  readonly onDone?: (ctx: ActionContext) => void;
 }
 
 export type AdminOrderStatus =

@@ -17,13 +17,13 @@ export const PROCESS_HANDLERS = {
     perform: ({ process }, { world }) => world.kill(process),
   },
   restart: {
-    whyNot: ({ process }, { scenario, world, standing }) =>
+    whyNot: ({ process }, { scenario, world, commandState }) =>
       whyNoProcess(process, world) ??
       (healthOf(process, world) === 'down' ? null : ['no.process-runs', process]) ??
-      (standing.lost && isLostInDisaster(world.process(process), scenario)
+      (commandState.lost && isLostInDisaster(world.process(process), scenario)
         ? ['no.upstream', process]
         : null) ??
-      whyToolCannotRestart(process, { scenario, world, standing }) ??
+      whyToolCannotRestart(process, { scenario, world, commandState }) ??
       (hasDisk(world.process(process)) ? null : ['no.disk', process]) ??
       (isStoreDeclaredFailed(process, world) ? ['no.store-given-up', process] : null),
     perform: ({ process }, { world }) => world.restart(process),
@@ -44,19 +44,19 @@ export const PROCESS_HANDLERS = {
     perform: ({ process }, { world }) => world.resume(process),
   },
   killAz: {
-    whyNot: ({ az: zone }, at) =>
-      whyNoZone(zone, zoneIds(at.scenario, at.world)) ??
-      (processesToKillInZone(zone, at.world).length === 0 ? ['no.zone-all-down', zone] : null),
+    whyNot: ({ az: zone }, state) =>
+      whyNoZone(zone, zoneIds(state.scenario, state.world)) ??
+      (processesToKillInZone(zone, state.world).length === 0 ? ['no.zone-all-down', zone] : null),
     perform: ({ az: zone }, { world }) => {
       for (const { id } of processesToKillInZone(zone, world)) world.powerOff(id);
     },
   },
   restartAz: {
-    whyNot: ({ az: zone }, at) =>
-      whyNoZone(zone, zoneIds(at.scenario, at.world)) ??
-      (comingBack(zone, at).length === 0 ? ['no.zone-none-down', zone] : null),
-    perform: ({ az: zone }, at) => {
-      for (const { id } of comingBack(zone, at)) at.world.restart(id);
+    whyNot: ({ az: zone }, state) =>
+      whyNoZone(zone, zoneIds(state.scenario, state.world)) ??
+      (comingBack(zone, state).length === 0 ? ['no.zone-none-down', zone] : null),
+    perform: ({ az: zone }, ctx) => {
+      for (const { id } of comingBack(zone, ctx)) ctx.world.restart(id);
     },
   },
 } satisfies Partial<ActionHandlers>;
@@ -64,11 +64,11 @@ export const PROCESS_HANDLERS = {
 /** Returns the processes that restart when a zone's power returns. Processes lost with the upstream cluster stay down. */
 function comingBack(
   zone: ZoneId,
-  { scenario, world, standing }: ActionPreconditionState,
+  { scenario, world, commandState }: ActionPreconditionState,
 ): readonly Process[] {
   // A recovery tool does not restart with the power: an operator has to start it.
   const down = processesToRestart(zone, world).filter(({ kind }) => kind !== 'recovery-tool');
-  return standing.lost ? down.filter((process) => !isLostInDisaster(process, scenario)) : down;
+  return commandState.lost ? down.filter((process) => !isLostInDisaster(process, scenario)) : down;
 }
 
 function healthOf(process: ProcessId, world: World): string {

@@ -69,8 +69,11 @@ test('bad requests get the real errors: limits, stale routes; an empty key is le
 });
 
 test('a write on the route from before a split is told so where it is not sent on by itself', () => {
-  const told = answers('put key=a value=x', 'splitRegion region=1 key=0', 'put key=a value=y store=1');
-  expect(told).toEqual(['ok, version …', expect.stringMatching(/^(EpochNotMatch|NotLeader): Region 1 /)]);
+  const sentences = answers('put key=a value=x', 'splitRegion region=1 key=0', 'put key=a value=y store=1');
+  expect(sentences).toEqual([
+    'ok, version …',
+    expect.stringMatching(/^(EpochNotMatch|NotLeader): Region 1 /),
+  ]);
   expect(answers('put key=a value=x', 'splitRegion region=1 key=0', 'put key=a value=y')).toEqual([
     'ok, version …',
     'ok, version …',
@@ -114,7 +117,7 @@ test('batches go to each Region once, of a key named twice the later pair stays,
 
 test('a value with an end is absent from then on, for reads, scans and compare-and-swap', () => {
   const waiting = Array.from({ length: 12 }, () => 'get key=other');
-  const told = answers(
+  const sentences = answers(
     'put key=a value=1 ttl=1s',
     'get key=a',
     ...waiting,
@@ -122,8 +125,8 @@ test('a value with an end is absent from then on, for reads, scans and compare-a
     'scan',
     'cas key=a value=2',
   );
-  expect(told[1]).toBe('"1", version …');
-  expect(told.slice(14)).toEqual([
+  expect(sentences[1]).toBe('"1", version …');
+  expect(sentences.slice(14)).toEqual([
     'not found: deleted, or expired, version …',
     expect.stringMatching(/^0 keys, /),
     'swapped, version …',

@@ -62,8 +62,8 @@ function asking(store: StoreId | undefined): { readonly store?: StoreId } {
 }
 
 function pairOf(pair: string): BatchItem {
-  const at = pair.indexOf('=');
-  return { key: pair.slice(0, at), value: pair.slice(at + 1) };
+  const index = pair.indexOf('=');
+  return { key: pair.slice(0, index), value: pair.slice(index + 1) };
 }
 
 function itemsOf(keys: string): readonly BatchItem[] {

@@ -23,7 +23,7 @@ export const REGION_HANDLERS = {
 
       return whyPd(id, splitAt(key), world);
     },
-    perform: ({ region, key }, on) => ask(region, splitAt(key), on),
+    perform: ({ region, key }, ctx) => ask(region, splitAt(key), ctx),
   },
   mergeRegion: {
     whyNot: ({ region, target }, { world }) => {
@@ -34,9 +34,9 @@ export const REGION_HANDLERS = {
       if (into === null) return target === undefined ? ['no.region-after', region] : ['no.region', target];
       return whyPd(region, { type: 'merge', target: into }, world);
     },
-    perform: ({ region, target }, on) => {
-      const into = must(targetOf(region, target, on.world), 'merge target');
-      ask(region, { type: 'merge', target: into }, on);
+    perform: ({ region, target }, ctx) => {
+      const into = must(targetOf(region, target, ctx.world), 'merge target');
+      ask(region, { type: 'merge', target: into }, ctx);
     },
     says: ({ region, target }, world) => [
       'do.merge-region',
@@ -56,19 +56,20 @@ export const REGION_HANDLERS = {
         whyPd(id, { type: 'transfer-leader', toStore: store }, world)
       );
     },
-    perform: ({ region, store }, on) => ask(region, { type: 'transfer-leader', toStore: store }, on),
+    perform: ({ region, store }, ctx) => ask(region, { type: 'transfer-leader', toStore: store }, ctx),
   },
   addPeer: {
-    whyNot: ({ region, store }, at) => whyChangePeers(region, { type: 'add-peer', store }, store, at),
-    perform: ({ region, store }, on) => ask(region, { type: 'add-peer', store }, on),
+    whyNot: ({ region, store }, state) => whyChangePeers(region, { type: 'add-peer', store }, store, state),
+    perform: ({ region, store }, ctx) => ask(region, { type: 'add-peer', store }, ctx),
   },
   removePeer: {
-    whyNot: ({ region, store }, at) => whyChangePeers(region, { type: 'remove-peer', store }, null, at),
-    perform: ({ region, store }, on) => ask(region, { type: 'remove-peer', store }, on),
+    whyNot: ({ region, store }, state) => whyChangePeers(region, { type: 'remove-peer', store }, null, state),
+    perform: ({ region, store }, ctx) => ask(region, { type: 'remove-peer', store }, ctx),
   },
   movePeer: {
-    whyNot: ({ region, from, to }, at) => whyChangePeers(region, { type: 'move-peer', from, to }, to, at),
-    perform: ({ region, from, to }, on) => ask(region, { type: 'move-peer', from, to }, on),
+    whyNot: ({ region, from, to }, state) =>
+      whyChangePeers(region, { type: 'move-peer', from, to }, to, state),
+    perform: ({ region, from, to }, ctx) => ask(region, { type: 'move-peer', from, to }, ctx),
   },
 } satisfies Partial<ActionHandlers>;
 

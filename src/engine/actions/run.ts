@@ -16,21 +16,21 @@ import { regionKnownToPd } from './regions.ts';
 
 export const RUN_ACTION_HANDLERS = {
   continueRun: {
-    whyNot: (_, { standing }) => {
-      if (standing.isContinued) return ['no.continued'];
-      if (standing.lost) return ['no.upstream-left'];
-      return standing.demand === null ? null : ['no.recovery-demanded'];
+    whyNot: (_, { commandState }) => {
+      if (commandState.isContinued) return ['no.continued'];
+      if (commandState.lost) return ['no.upstream-left'];
+      return commandState.recoveryCheck === null ? null : ['no.recovery-demanded'];
     },
-    perform: (_, { scenario, world, standing, progress }) => {
-      standing.isContinued = true;
+    perform: (_, { scenario, world, commandState, progress }) => {
+      commandState.isContinued = true;
       progress.makeEndless();
-      tellClientsTheirLoad({ scenario, world, standing });
+      tellClientsTheirLoad({ scenario, world, commandState });
     },
   },
   setLoad: {
-    whyNot: ({ times }, { world, standing }) => {
-      if (standing.lost) return ['no.upstream-left'];
-      if (standing.demand !== null) return ['no.recovery-demanded'];
+    whyNot: ({ times }, { world, commandState }) => {
+      if (commandState.lost) return ['no.upstream-left'];
+      if (commandState.recoveryCheck !== null) return ['no.recovery-demanded'];
       const threads = writingClients(world).reduce(
         (sum, each) => sum + clientActor(each).threadsAt(times),
         0,
@@ -39,12 +39,12 @@ export const RUN_ACTION_HANDLERS = {
         ? ['no.load-threads', times, threads, LIMITS.threads]
         : null;
     },
-    perform: ({ times }, on) => setLoad(times, on),
+    perform: ({ times }, ctx) => setLoad(times, ctx),
   },
   hotRegion: {
-    whyNot: ({ region: id }, { world, standing }) => {
-      if (standing.lost) return ['no.upstream-left'];
-      if (standing.demand !== null) return ['no.recovery-demanded'];
+    whyNot: ({ region: id }, { world, commandState }) => {
+      if (commandState.lost) return ['no.upstream-left'];
+      if (commandState.recoveryCheck !== null) return ['no.recovery-demanded'];
       const down = whyProcessIsNotUp(FIRST_CLIENT_ID, world) ?? whyPdIsUnavailable(world);
       if (down !== null) return down;
       const region = regionKnownToPd(id, world);
@@ -76,16 +76,20 @@ function prefixIn(range: KeyRange): string | undefined {
   );
 }
 
-export function setLoad(times: number, on: ActionContext): void {
-  on.standing.load = { times, since: on.world.now };
-  tellClientsTheirLoad(on);
+export function setLoad(times: number, ctx: ActionContext): void {
+  ctx.commandState.load = { times, since: ctx.world.now };
+  tellClientsTheirLoad(ctx);
 }
 
 /** Tells every running client what the commands so far have made of its load. A client that was told before ignores that. */
-export function tellClientsTheirLoad({ scenario, world, standing }: ActionPreconditionState): void {
-  if (standing.isContinued) continueWorkloadsForever(scenario, world);
-  if (standing.load === null) return;
-  const order: ClientLoad = { kind: 'client.load', bytes: ADMIN_MESSAGE_BYTES, times: standing.load.times };
+export function tellClientsTheirLoad({ scenario, world, commandState }: ActionPreconditionState): void {
+  if (commandState.isContinued) continueWorkloadsForever(scenario, world);
+  if (commandState.load === null) return;
+  const order: ClientLoad = {
+    kind: 'client.load',
+    bytes: ADMIN_MESSAGE_BYTES,
+    times: commandState.load.times,
+  };
   for (const { id, health } of writingClients(world)) if (health === 'up') tell(id, order, world);
 }
 

@@ -10,23 +10,23 @@ import { whyProcessIsNotUp } from './refusals.ts';
 /** The handler of `ddl`. The first client plays the TiDB server that runs schema changes. */
 export const SCHEMA_HANDLERS = {
   ddl: {
-    whyNot: (action, { scenario, world, standing }) => {
+    whyNot: (action, { scenario, world, commandState }) => {
       if (scenario.cluster.tables === undefined) return ['no.job-table'];
-      const job = planDdlJob(standing.schema, action);
+      const job = planDdlJob(commandState.schema, action);
       return job.ok ? whyProcessIsNotUp(FIRST_CLIENT_ID, world) : job.error;
     },
-    perform: (action, { standing, give }) => {
-      const planned = planDdlJob(standing.schema, action);
+    perform: (action, { commandState, give }) => {
+      const planned = planDdlJob(commandState.schema, action);
       assert(planned.ok, 'a job that was not refused');
       const job = planned.value;
-      standing.schema = schemaAfterDdlJob(standing.schema, job);
+      commandState.schema = schemaAfterDdlJob(commandState.schema, job);
       const order: SubmitDdl = {
         kind: 'client.ddl',
         bytes: ADMIN_MESSAGE_BYTES,
         job,
         sql: ddlStatement(job),
       };
-      standing.jobs = [...standing.jobs, job];
+      commandState.jobs = [...commandState.jobs, job];
       give(['ddl', order]);
     },
   },

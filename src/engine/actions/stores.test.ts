@@ -78,8 +78,8 @@ describe('a store that leaves', () => {
     engine.act({ do: 'deleteStore', store: 2 });
     engine.advance(6 * S);
     expect(placed(engine, 2)).toBe(4);
-    const told = engine.inspect('store:2')?.facts.filter(({ group }) => group === 'still there') ?? [];
-    expect(told.map(({ value }) => value)).toContain(
+    const reported = engine.inspect('store:2')?.facts.filter(({ group }) => group === 'still there') ?? [];
+    expect(reported.map(({ value }) => value)).toContain(
       'Region 1 waits for store 4, which is the best isolated, but disconnected',
     );
     expect(engine.act({ do: 'cancelDeleteStore', store: 2 }).ok).toBe(true);

@@ -67,10 +67,10 @@ export const STORE_HANDLERS = {
     perform: ({ store, state }, { give }) => give(['evict', store, state !== 'off']),
   },
   rollingRestart: {
-    whyNot: (_, { world, standing }) =>
-      standing.rolling === null ? whyPdIsUnavailable(world) : ['no.rolling-twice'],
-    perform: ({ downUs = null }, { world, standing, give }) => {
-      standing.rolling = beginRollingRestart(storeIds(world), world.now, downUs);
+    whyNot: (_, { world, commandState }) =>
+      commandState.rolling === null ? whyPdIsUnavailable(world) : ['no.rolling-twice'],
+    perform: ({ downUs = null }, { world, commandState, give }) => {
+      commandState.rolling = beginRollingRestart(storeIds(world), world.now, downUs);
       give(['rolling']);
     },
   },
@@ -110,7 +110,7 @@ function whyNoAddress(store: StoreId, zone: ZoneId, world: World): RefusalStatem
   if (!storeIds(world).includes(store)) return ['no.store', store];
   const { id, zone: home, successor } = world.process(storeProcess(store));
   if (home !== zone) return ['no.address-in-zone', store, home];
-  const isFree = successor === null && pdOf(world).state.storeStanding(store)?.state === 'Tombstone';
+  const isFree = successor === null && pdOf(world).state.storeStatus(store)?.state === 'Tombstone';
   return isFree ? null : ['no.free-address', successor ?? id];
 }
 

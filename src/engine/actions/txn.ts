@@ -15,30 +15,30 @@ import { whyProcessIsNotUp } from './refusals.ts';
 /** Handlers of the statements of named transactions. Each is passed to the transaction's client. */
 export const TXN_HANDLERS = {
   txnBegin: {
-    whyNot: ({ txn, process = FIRST_CLIENT_ID }, at) =>
-      whyNoClient(process, at) ??
-      (at.standing.txns.has(txn) ? ['no.txn-name', txn] : whyProcessIsNotUp(process, at.world)),
-    perform: (action, on) => {
+    whyNot: ({ txn, process = FIRST_CLIENT_ID }, state) =>
+      whyNoClient(process, state) ??
+      (state.commandState.txns.has(txn) ? ['no.txn-name', txn] : whyProcessIsNotUp(process, state.world)),
+    perform: (action, ctx) => {
       const { txn, mode = 'pessimistic', process = FIRST_CLIENT_ID } = action;
-      on.standing.txns = new Map(on.standing.txns).set(txn, { process, isEnded: false });
-      send(action, { type: 'begin', mode }, on);
+      ctx.commandState.txns = new Map(ctx.commandState.txns).set(txn, { process, isEnded: false });
+      send(action, { type: 'begin', mode }, ctx);
     },
   },
   txnUpdate: {
-    whyNot: (action, at) => whyNotOpen(action.txn, at) ?? whyNotUpdate(action, at),
-    perform: (action, on) => {
+    whyNot: (action, state) => whyNotOpen(action.txn, state) ?? whyNotUpdate(action, state),
+    perform: (action, ctx) => {
       const { rowBytes: noteBytes = 0, amount } = action;
       const keys = accountsOf(action).map((account) => recordKey(ACCOUNTS_TABLE.id, account));
-      send(action, { type: 'update', keys, noteBytes, ...(amount !== undefined && { amount }) }, on);
+      send(action, { type: 'update', keys, noteBytes, ...(amount !== undefined && { amount }) }, ctx);
     },
   },
   txnCommit: {
-    whyNot: ({ txn }, at) => whyNotOpen(txn, at),
-    perform: (action, on) => end(action, 'commit', on),
+    whyNot: ({ txn }, state) => whyNotOpen(txn, state),
+    perform: (action, ctx) => end(action, 'commit', ctx),
   },
   txnRollback: {
-    whyNot: ({ txn }, at) => whyNotOpen(txn, at),
-    perform: (action, on) => end(action, 'rollback', on),
+    whyNot: ({ txn }, state) => whyNotOpen(txn, state),
+    perform: (action, ctx) => end(action, 'rollback', ctx),
   },
 } satisfies Partial<ActionHandlers>;
 
@@ -46,28 +46,31 @@ export const TXN_HANDLERS = {
  * Rolls back every open named transaction whose client is up. An open transaction may legitimately hold its locks for an hour, so progress
  * could not be demanded of the transactions that wait for those locks.
  */
-export function rollBackOpenTxns(on: ActionContext): void {
-  for (const txn of on.standing.txns.keys())
-    if (whyNotOpen(txn, on) === null) end({ do: 'txnRollback', txn }, 'rollback', on);
+export function rollBackOpenTxns(ctx: ActionContext): void {
+  for (const txn of ctx.commandState.txns.keys())
+    if (whyNotOpen(txn, ctx) === null) end({ do: 'txnRollback', txn }, 'rollback', ctx);
 }
 
 function end(
   action: ActionOf['txnCommit' | 'txnRollback'],
   type: 'commit' | 'rollback',
-  on: ActionContext,
+  ctx: ActionContext,
 ): void {
   const { txn } = action;
-  on.standing.txns = new Map(on.standing.txns).set(txn, { process: clientOf(txn, on), isEnded: true });
-  send(action, { type }, on);
+  ctx.commandState.txns = new Map(ctx.commandState.txns).set(txn, {
+    process: clientOf(txn, ctx),
+    isEnded: true,
+  });
+  send(action, { type }, ctx);
 }
 
 function send(
   action: { readonly do: string; readonly txn: string },
   statement: ClientStatement['statement'],
-  on: ActionContext,
+  ctx: ActionContext,
 ): void {
   const { txn } = action;
-  const client = clientOf(txn, on);
+  const client = clientOf(txn, ctx);
   const order: ClientStatement = {
     kind: 'client.statement',
     bytes: ADMIN_MESSAGE_BYTES,
@@ -75,11 +78,11 @@ function send(
     statement,
     typed: typedActionText(action),
   };
-  on.give(['typed', order, on.world.process(client).incarnation, client]);
+  ctx.give(['typed', order, ctx.world.process(client).incarnation, client]);
 }
 
-function clientOf(txn: string, { standing }: ActionPreconditionState): ProcessId {
-  return standing.txns.get(txn)?.process ?? FIRST_CLIENT_ID;
+function clientOf(txn: string, { commandState }: ActionPreconditionState): ProcessId {
+  return commandState.txns.get(txn)?.process ?? FIRST_CLIENT_ID;
 }
 
 function accountsOf({ account, rows = 1, to }: ActionOf['txnUpdate']): number[] {
@@ -93,26 +96,29 @@ function banksOf(process: ProcessId, { scenario, world }: ActionPreconditionStat
     .filter(({ cluster = 'upstream' }) => cluster === world.process(process).cluster);
 }
 
-function whyNoClient(process: ProcessId, at: ActionPreconditionState): RefusalStatement | null {
-  const clients = clientProcesses(at.world)
+function whyNoClient(process: ProcessId, state: ActionPreconditionState): RefusalStatement | null {
+  const clients = clientProcesses(state.world)
     .map(({ id }) => id)
-    .filter((id) => !isReadClient(id) && banksOf(id, at).length > 0);
+    .filter((id) => !isReadClient(id) && banksOf(id, state).length > 0);
   if (clients.length === 0) return ['no.bank'];
   return clients.includes(process) ? null : ['no.txn-client', process, clients.join(', ')];
 }
 
-function whyNotOpen(txn: string, { standing, world }: ActionPreconditionState): RefusalStatement | null {
-  const known = standing.txns.get(txn);
+function whyNotOpen(txn: string, { commandState, world }: ActionPreconditionState): RefusalStatement | null {
+  const known = commandState.txns.get(txn);
   if (known === undefined) return ['no.txn', txn];
   return known.isEnded ? ['no.txn-ended', txn] : whyProcessIsNotUp(known.process, world);
 }
 
-function whyNotUpdate(action: ActionOf['txnUpdate'], at: ActionPreconditionState): RefusalStatement | null {
+function whyNotUpdate(
+  action: ActionOf['txnUpdate'],
+  state: ActionPreconditionState,
+): RefusalStatement | null {
   const { txn, account, rows, to, amount } = action;
   if ((to === undefined) !== (amount === undefined) || (to !== undefined && rows !== undefined))
     return ['no.txn-transfer'];
   if (to === account) return ['no.txn-same-account', account];
-  const ranges = banksOf(clientOf(txn, at), at).map(
+  const ranges = banksOf(clientOf(txn, state), state).map(
     ({ firstAccount: first = 0, accounts }) => [first, first + accounts - 1] as const,
   );
   const missing = accountsOf(action).find((each) =>

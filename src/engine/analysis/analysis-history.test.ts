@@ -38,7 +38,7 @@ describe('what is known of a run', () => {
     engine.seek(moment + 500 * MS);
     expect(engine.violations).toEqual(violations);
     expect([engine.fingerprint, engine.frame()]).toEqual([fingerprint, frame]);
-    const told = engine.trace({
+    const reported = engine.trace({
       before: Infinity,
       limit: 50,
       kinds: ['check.violated'],
@@ -46,7 +46,7 @@ describe('what is known of a run', () => {
       process: null,
       text: '',
     });
-    expect(told.records).toHaveLength(violations.length);
+    expect(reported.records).toHaveLength(violations.length);
   });
 
   test('another future is judged as if there had been no other', () => {

@@ -76,7 +76,7 @@ export class AnalysisHistory implements RunChecker {
     const { splitKeys, replicas, recovery } = scenario.cluster;
     this.peers = (splitKeys.length + 1) * (replicas + (recovery?.replicas ?? 0));
     if (history) this.copies.push(this.now.clone());
-    this.noteStanding(0);
+    this.recordCheckResults(0);
   }
 
   /** The check results and measurements up to the newest trace record, even after a seek back. */
@@ -88,32 +88,32 @@ export class AnalysisHistory implements RunChecker {
     if (record.n === this.now.length) {
       const { recoverability } = this.now.losses;
       const violations = this.now.observe(record, complete);
-      const isNews = isTurningPoint(record.event) || recoverability !== this.now.losses.recoverability;
+      const isNew = isTurningPoint(record.event) || recoverability !== this.now.losses.recoverability;
       if (violations.length > 0) this.findings.noteViolations(record.n, violations);
-      if (violations.length > 0 || isNews) this.noteStanding(record.at);
+      if (violations.length > 0 || isNew) this.recordCheckResults(record.at);
     }
-    return this.findings.newsOf(record.n);
+    return this.findings.violationEventsOf(record.n);
   }
 
   sample(run: Run): void {
     const { world } = run;
     if (world.now <= this.now.sampledAt) return;
     this.now.sample(run);
-    this.noteStanding(world.now);
+    this.recordCheckResults(world.now);
   }
 
   /** Records the check results at the end of the run, which may fall between two samples. */
   end({ world }: Run): void {
-    if (world.traceLength === this.now.length) this.noteStanding(world.now);
+    if (world.traceLength === this.now.length) this.recordCheckResults(world.now);
   }
 
   /** Returns the check results at the run's current position, as last sampled. */
-  standing({ world }: Run): CheckResults {
-    return this.findings.standing(world.traceLength);
+  checkResults({ world }: Run): CheckResults {
+    return this.findings.checkResults(world.traceLength);
   }
 
-  harmAt(at: SimTime): CheckTotals {
-    const { checks, caveats } = this.findings.standingAt(at);
+  checkTotalsAt(at: SimTime): CheckTotals {
+    const { checks, caveats } = this.findings.checkResultsAt(at);
     return { checks, lost: lostChangeCount(caveats) };
   }
 
@@ -125,9 +125,9 @@ export class AnalysisHistory implements RunChecker {
   get memory(): RunChecker {
     const { findings } = this;
     return {
-      observe: (record) => findings.newsOf(record.n),
+      observe: (record) => findings.violationEventsOf(record.n),
       sample: () => {},
-      standing: (run) => this.standing(run),
+      checkResults: (run) => this.checkResults(run),
     };
   }
 
@@ -165,15 +165,15 @@ export class AnalysisHistory implements RunChecker {
       Math.min(run.world.now, samplesNextAt - 1),
       run.scenario,
     );
-    replay.witness = {
+    replay.checker = {
       observe: (record, complete) => {
         if (record.n === analysis.length && record.n < length) analysis.observe(record, complete);
-        return findings.newsOf(record.n);
+        return findings.violationEventsOf(record.n);
       },
       sample: ({ world }) => {
         if (world.now > analysis.sampledAt && world.now <= run.sampledAt) analysis.sample(replay);
       },
-      standing: () => findings.standing(length),
+      checkResults: () => findings.checkResults(length),
     };
     replay.advance(run.world.now, run.world.handled - replay.world.handled);
     assert(analysis.length === length, `judged ${analysis.length} of ${length} records again`);
@@ -188,9 +188,9 @@ export class AnalysisHistory implements RunChecker {
       this.copies.pop();
   }
 
-  private noteStanding(at: SimTime): void {
-    this.findings.noteStanding(this.now.length, at, this.now.standing(at));
-    if (!this.history) this.findings.forgetStandings();
+  private recordCheckResults(at: SimTime): void {
+    this.findings.recordCheckResults(this.now.length, at, this.now.checkResults(at));
+    if (!this.history) this.findings.forgetOldResults();
   }
 }
 

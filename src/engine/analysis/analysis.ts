@@ -117,12 +117,12 @@ export class RunAnalysis {
     this.scenario = scenario;
     this.forPage = forPage;
     this.judges = from?.judges.clone() ?? createCheckRunner(scenario, checks);
-    const { basis } = this.judges;
+    const { shared } = this.judges;
     this.counter =
       forPage && isImportedScenario(scenario) ? new ImportedRegionCounter(scenario, from?.counter) : null;
     this.freshness = new CrossZoneLagMeter(
       scenario.cluster.stores.map(({ az: zone }) => zone),
-      basis.rows,
+      shared.rows,
     );
     const copy = (name: keyof RunAnalysis['observations']) =>
       from?.observations[name].clone() ?? new SketchedTimeSeries();
@@ -145,12 +145,12 @@ export class RunAnalysis {
       this.collector = new MetricsCollector(hasRawKeys(scenario));
       this.alerts = new AlertEvaluator(configDeviationsOf(scenario.config).factor);
       this.losses = new DisasterLosses(
-        new AckedWrites(basis, changefeedIntoDatabase(scenario)?.id),
+        new AckedWrites(shared, changefeedIntoDatabase(scenario)?.id),
         changefeedWithSyncpoints(scenario)?.id ?? null,
         changefeedWithRedo(scenario)?.id,
       );
       this.writes = new WriteTracker();
-      this.backlogs = new SinkBacklogs(basis);
+      this.backlogs = new SinkBacklogs(shared);
       return;
     }
     this.streams = from.streams?.clone() ?? null;
@@ -160,9 +160,9 @@ export class RunAnalysis {
     this.totals = from.totals.clone();
     this.collector = from.collector.clone();
     this.alerts = from.alerts.clone();
-    this.losses = from.losses.clone(basis);
+    this.losses = from.losses.clone(shared);
     this.writes = from.writes.clone();
-    this.backlogs = new SinkBacklogs(basis, from.backlogs);
+    this.backlogs = new SinkBacklogs(shared, from.backlogs);
     this.marks = from.marks;
     this.incidents = from.incidents;
     this.length = from.length;
@@ -186,7 +186,7 @@ export class RunAnalysis {
     if (complete !== null) this.judges.onComplete(complete, record);
     this.collector.observe(event);
     this.streams?.observe(at, event);
-    this.transactions.observe(record, this.judges.basis.txns);
+    this.transactions.observe(record, this.judges.shared.txns);
     if (this.forPage) this.heat.observe(event);
     this.backlogs.observe(record);
     if (this.scenario.cluster.recovery !== null) {
@@ -196,15 +196,15 @@ export class RunAnalysis {
     // Store the caption's id in its time-axis mark rather than its text, because the text may change.
     for (const { id } of this.beats.observe(record)) this.mark(at, 'caption', id);
     this.measure(at, event);
-    return this.judges.takeNews();
+    return this.judges.takeUntraced();
   }
 
-  standing(now: SimTime): CheckResults {
+  checkResults(now: SimTime): CheckResults {
     const { alerts, counter, judges, losses } = this;
-    const { choices } = judges.basis;
+    const { forfeited } = judges.shared;
     return {
       checks: judges.rows(),
-      caveats: [...judges.caveats(now), ...losses.caveats(choices.command('disaster'))],
+      caveats: [...judges.caveats(now), ...losses.caveats(forfeited.command('disaster'))],
       comparison: judges.comparison(now),
       targets: judges.targets(),
       arrivals: judges.arrivals(now),
@@ -215,7 +215,7 @@ export class RunAnalysis {
       recovery: losses.report(now, judges.holds('point-in-time')),
       recoverability: losses.recoverability,
       gaveUp: losses.gaveUp,
-      isRecoveringUnsafely: choices.isRecovering,
+      isRecoveringUnsafely: forfeited.isRecovering,
       counts: counter?.counts ?? null,
     };
   }
@@ -223,13 +223,13 @@ export class RunAnalysis {
   /** Samples lags, outages and traffic. Called every `SAMPLE_INTERVAL_US` of simulated time. */
   sample(run: Run): void {
     const { world, watch } = run;
-    const { lags, patience, rehearsal, service } = watch;
+    const { lags, thresholds, rehearsal, service } = watch;
     const { resolvedUs, checkpointUs } = lags;
     const { now } = world;
     this.sampledAt = now;
     this.streams?.sample(world, this.series);
     if (hasReadWorkloads(this.scenario))
-      this.readers = sampleReadLatencies(this.scenario, world, patience.waitsUs, this.series, this.readers);
+      this.readers = sampleReadLatencies(this.scenario, world, thresholds.waitsUs, this.series, this.readers);
     const [outage, ...more] = service.outages.all.filter(
       ({ hasMajority, noticedAt }) => hasMajority && noticedAt === now,
     );

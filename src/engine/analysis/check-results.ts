@@ -61,7 +61,7 @@ interface Stood {
   /** The number of records that had been checked at this point. */
   readonly length: number;
   readonly at: SimTime;
-  readonly standing: Omit<CheckResults, 'checks'>;
+  readonly totals: Omit<CheckResults, 'checks'>;
 }
 
 /**
@@ -82,17 +82,17 @@ export class CheckResultLog {
     this.found.push({ n, violations });
   }
 
-  noteStanding(length: number, at: SimTime, { checks: rows, ...standing }: CheckResults): void {
+  recordCheckResults(length: number, at: SimTime, { checks: rows, ...totals }: CheckResults): void {
     if (this.titles.length === 0)
       this.titles = rows.map(({ id, title, noticeable }) => ({ id, title, noticeable }));
     if (this.stood[this.stood.length - 1]?.length === length) this.keep(this.stood.length - 1);
-    this.stood.push({ length, at, standing });
+    this.stood.push({ length, at, totals });
     const evaluations = rows.map((row) => row.evaluations);
     this.counts.push([...evaluations, ...rows.map((row) => row.violations)]);
   }
 
   /** Returns the violation events that were traced right after record `n` because of it. */
-  newsOf(n: number): readonly TraceEvent[] {
+  violationEventsOf(n: number): readonly TraceEvent[] {
     if (this.found.length === 0) return NONE;
     const found = this.found[placeBefore(this.found, (each) => each.n <= n)];
     return found?.n === n ? found.violations.map(violationEvent) : NONE;
@@ -104,7 +104,7 @@ export class CheckResultLog {
   }
 
   /** Returns the check results as they were last recorded within the first `length` trace records. */
-  standing(length: number): CheckResults {
+  checkResults(length: number): CheckResults {
     const place = placeBefore(this.stood, (each) => each.length <= length);
     const counts = place < 0 ? [] : this.counts.at(place);
     const { titles } = this;
@@ -113,12 +113,12 @@ export class CheckResultLog {
       evaluations: counts[i] ?? 0,
       violations: counts[titles.length + i] ?? 0,
     }));
-    return { checks, ...(this.stood[place]?.standing ?? NOTHING) };
+    return { checks, ...(this.stood[place]?.totals ?? NOTHING) };
   }
 
   /** Returns the latest check results noted at or before the time `at`. */
-  standingAt(at: SimTime): CheckResults {
-    return this.standing(this.stood[placeBefore(this.stood, (each) => each.at <= at)]?.length ?? 0);
+  checkResultsAt(at: SimTime): CheckResults {
+    return this.checkResults(this.stood[placeBefore(this.stood, (each) => each.at <= at)]?.length ?? 0);
   }
 
   /** Discards the findings of the records from index `length` on. */
@@ -128,7 +128,7 @@ export class CheckResultLog {
   }
 
   /** Discards all check results but the newest, for a run that never seeks back. */
-  forgetStandings(): void {
+  forgetOldResults(): void {
     const newest = this.stood.length - 1;
     const stood = this.stood[newest];
     if (newest < 1 || stood === undefined) return;

@@ -25,15 +25,15 @@ test.each([
 
     const { config } = engine.doc;
     const usual = CheckRunner.of(SharedCheckState.of(config, true), CHECKS);
-    const basis = SharedCheckState.of(config, true);
-    const curious = createChecks(undefined, basis).map((check) =>
+    const shared = SharedCheckState.of(config, true);
+    const curious = createChecks(undefined, shared).map((check) =>
       Object.assign(check, { kinds: TRACE_KINDS }),
     );
-    const all = new CheckRunner(basis, curious);
+    const all = new CheckRunner(shared, curious);
     for (const record of records) {
       usual.observe(record);
       all.observe(record);
-      expect(usual.takeNews()).toEqual(all.takeNews());
+      expect(usual.takeUntraced()).toEqual(all.takeUntraced());
     }
     expect(usual.reports(english)).toEqual(all.reports(english));
     expect(usual.reports(english).reduce((sum, { evaluations }) => sum + evaluations, 0)).toBeGreaterThan(

@@ -40,7 +40,7 @@ interface Consequence {
  * record while its `waits` flag is set.
  */
 export class CheckRunner {
-  readonly basis: SharedCheckState;
+  readonly shared: SharedCheckState;
   /** If true, a check's findings count as violations even after a user's action has voided the guarantee that it checks. */
   isStrict = false;
   private readonly checks: readonly Check[];
@@ -51,27 +51,27 @@ export class CheckRunner {
   private kept: readonly Violation[] = [];
   private consequences: readonly Consequence[] = [];
   /** New violations, to be traced after the record being observed. */
-  private news: Violation[] = [];
+  private untraced: Violation[] = [];
 
-  constructor(basis: SharedCheckState, checks: readonly Check[]) {
-    this.basis = basis;
+  constructor(shared: SharedCheckState, checks: readonly Check[]) {
+    this.shared = shared;
     this.checks = checks;
     this.counts = checks.map(() => 0);
     this.waiters = checks.filter((check) => check.waits !== undefined);
   }
 
-  static of(basis: SharedCheckState, specs: readonly CheckSpec[]): CheckRunner {
+  static of(shared: SharedCheckState, specs: readonly CheckSpec[]): CheckRunner {
     return new CheckRunner(
-      basis,
-      specs.map((spec) => spec.create(basis)),
+      shared,
+      specs.map((spec) => spec.create(shared)),
     );
   }
 
   observe(record: TraceRecord): void {
-    const { writes, txns, choices, lost, owed, abandoned } = this.basis;
+    const { writes, txns, forfeited, lost, replicated, abandoned } = this.shared;
     abandoned.observe(record);
-    owed.observe(record.event);
-    choices.observe(record, owed);
+    replicated.observe(record.event);
+    forfeited.observe(record, replicated);
     lost.observe(record);
     const effects = (writes.tookEffect(record) ? WRITE : 0) | (txns.tookEffect(record) ? TXN_STEP : 0);
     const readers = this.readersOf(record.event.kind)[effects] as readonly Check[];
@@ -85,11 +85,11 @@ export class CheckRunner {
   }
 
   /** Returns the violations found since the last call. */
-  takeNews(): readonly Violation[] {
-    if (this.news.length === 0) return NONE;
-    const news = this.news;
-    this.news = [];
-    return news;
+  takeUntraced(): readonly Violation[] {
+    if (this.untraced.length === 0) return NONE;
+    const untraced = this.untraced;
+    this.untraced = [];
+    return untraced;
   }
 
   get violations(): readonly Violation[] {
@@ -114,7 +114,7 @@ export class CheckRunner {
       ...{ size: count, unit: 'findings', keys: [], says: ['damage.findings', check, count, says] },
     }));
     const measured = this.checks.flatMap((check) => check.caveats?.(now) ?? []);
-    return [...this.basis.lost.caveats(), ...this.basis.abandoned.caveats(), ...measured, ...findings];
+    return [...this.shared.lost.caveats(), ...this.shared.abandoned.caveats(), ...measured, ...findings];
   }
 
   /** How the downstream cluster's data compares with the upstream's; null before there is a changefeed. */
@@ -139,11 +139,11 @@ export class CheckRunner {
 
   /** The upstream tables; null if the document has no `cluster.tables`. */
   tables(): Omit<TablesRow, 'submitted'> | null {
-    const { catalogue } = this.basis.writes;
+    const { catalogue } = this.shared.writes;
     if (catalogue === ACCOUNTS_ONLY_CATALOGUE) return null;
     return {
       catalogue,
-      filters: this.basis.owed.filters,
+      filters: this.shared.replicated.filters,
       rows: this.checks.find((check) => check.rowsByTable !== undefined)?.rowsByTable?.() ?? {},
     };
   }
@@ -178,19 +178,19 @@ export class CheckRunner {
    * finding.
    */
   holds(check: string): boolean {
-    const at = this.checks.findIndex(({ id }) => id === check);
-    return (this.counts[at] ?? 0) === 0 && this.consequences.every(({ first }) => first.check !== check);
+    const index = this.checks.findIndex(({ id }) => id === check);
+    return (this.counts[index] ?? 0) === 0 && this.consequences.every(({ first }) => first.check !== check);
   }
 
   clone(): CheckRunner {
-    const basis = this.basis.clone();
-    const checks = this.checks.map((check) => check.clone(basis));
-    const copy = new CheckRunner(basis, checks);
+    const shared = this.shared.clone();
+    const checks = this.checks.map((check) => check.clone(shared));
+    const copy = new CheckRunner(shared, checks);
     copy.isStrict = this.isStrict;
     copy.counts = this.counts.slice();
     copy.kept = this.kept;
     copy.consequences = this.consequences;
-    copy.news = this.news.slice();
+    copy.untraced = this.untraced.slice();
     return copy;
   }
 
@@ -201,7 +201,7 @@ export class CheckRunner {
   private readersOf(kind: TraceKind): Readers {
     let readers = this.readers.get(kind);
     if (readers === undefined) {
-      const { writes, txns } = this.basis;
+      const { writes, txns } = this.shared;
       readers = [[], [writes], [txns], [writes, txns]].map((effective: Check['follows'][]) =>
         this.checks.filter(({ kinds, follows }) => kinds.includes(kind) || effective.includes(follows)),
       );
@@ -223,7 +223,7 @@ export class CheckRunner {
   }
 
   private readonly report = (violation: Violation): void => {
-    const cause = violation.cause ?? this.basis.choices.forfeiting(violation);
+    const cause = violation.cause ?? this.shared.forfeited.forfeiting(violation);
     if (cause !== null && !this.isStrict) {
       this.onConsequence(violation, cause);
       return;
@@ -233,7 +233,7 @@ export class CheckRunner {
     this.counts[i] = count;
     if (count > VIOLATIONS_KEPT_MAX) return;
     this.kept = [...this.kept, violation];
-    this.news.push(violation);
+    this.untraced.push(violation);
   };
 }
 

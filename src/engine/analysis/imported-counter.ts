@@ -56,7 +56,7 @@ export class ImportedRegionCounter {
     const leaving = !hasPd
       ? before.leaving
       : storeIds(world)
-          .filter((id) => (pd.storeStanding(id)?.state ?? 'Up') !== 'Up')
+          .filter((id) => (pd.storeStatus(id)?.state ?? 'Up') !== 'Up')
           .map((id) => before.leaving.find((each) => each.id === id) ?? { id, had: held(id) });
     const done =
       rehearsal === null

@@ -24,9 +24,9 @@ export function buildRunReport(run: Run, analysis: RunAnalysis): Report {
   const { judges, totals, incidents, streams } = analysis;
   const { scenario, world, watch } = run;
   const { progress } = watch;
-  const standing = analysis.standing(world.now);
-  const { comparison } = standing;
-  const { outcome, caveats } = outcomeOf(run, standing);
+  const checkResults = analysis.checkResults(world.now);
+  const { comparison } = checkResults;
+  const { outcome, caveats } = outcomeOf(run, checkResults);
   const { damage, notJudged } = reportedCaveats(caveats, scenario);
   const wrongTables = outcome.delivery.find(
     ({ target }) => target === DOWNSTREAM_CLUSTER_TARGET_ID,
@@ -76,7 +76,7 @@ export function buildRunReport(run: Run, analysis: RunAnalysis): Report {
     traffic: traffic(world),
     replication: replicationReportOf(scenario, world, quantilesOf(totals.targetLag)),
     operations: progress.operations,
-    recovery: standing.recovery,
+    recovery: checkResults.recovery,
     rehearsal: rehearsalOf(run),
     streaming: streams?.report(world, english) ?? null,
     reads: hasReadWorkloads(scenario) ? readerReports(run) : null,
@@ -94,8 +94,8 @@ function rehearsalOf({ scenario: { rehearsal: plan }, watch }: Run): Report['reh
   return { ...figures, realS: (lastAt * plan.speedup) / US_PER_S, plan };
 }
 
-function lagsOf({ world, watch, conductor }: Run): Report['changefeeds'] {
-  return [...conductor.changefeeds].map((id) => {
+function lagsOf({ world, watch, schedule }: Run): Report['changefeeds'] {
+  return [...schedule.changefeeds].map((id) => {
     const position = watch.positions.changefeeds.get(id);
     const us = position === undefined ? -1 : tsLagUs(pdTimeUs(world), position.checkpoint);
     return { id, checkpointLagMs: us < 0 ? null : us / US_PER_MS };

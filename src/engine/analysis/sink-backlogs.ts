@@ -43,7 +43,7 @@ export class SinkBacklogs {
   private backlogs = new Map<ChangefeedId, Backlog>();
 
   constructor(
-    private readonly basis: SharedCheckState,
+    private readonly shared: SharedCheckState,
     from?: SinkBacklogs,
   ) {
     this.rows = from?.rows ?? [];
@@ -53,7 +53,7 @@ export class SinkBacklogs {
 
   observe(record: TraceRecord): void {
     if (this.backlogs.size === 0) return;
-    this.basis.writes.observe(record, this.onEffective);
+    this.shared.writes.observe(record, this.onEffective);
     const { event } = record;
     if (event.kind === 'sink.wrote' || event.kind === 'sink.discarded')
       this.backlogs.get(event.changefeed)?.waiting.delete(nameOf(event));
@@ -96,7 +96,8 @@ export class SinkBacklogs {
     for (const [id, backlog] of this.backlogs) {
       const { scope } = backlog;
       if (cluster !== scope.cluster || !(scope.takesRawKeys || isRowKey(key))) continue;
-      if (!(this.basis.owed.row(id, key, ts) ?? rangeContains(scope.range, encodeRawKey(key)))) continue;
+      if (!(this.shared.replicated.row(id, key, ts) ?? rangeContains(scope.range, encodeRawKey(key))))
+        continue;
       backlog.waiting.set(nameOf(write), ts);
       backlog.added++;
     }

@@ -26,40 +26,40 @@ export function runWarnings(
   { delivery, notCarriedOut }: Outcome,
   caveats: readonly Caveat[],
 ): string[] {
-  const { scenario, world, watch, conductor } = run;
+  const { scenario, world, watch, schedule } = run;
   const warnings = [true, false].flatMap((hasMajority) =>
     outageWarning(
-      watch.service.outages.all.filter((outage) => outage.hasMajority === hasMajority && !conductor.lost),
+      watch.service.outages.all.filter((outage) => outage.hasMajority === hasMajority && !schedule.lost),
       world.now,
     ),
   );
-  for (const [i, command] of scenario.commands.slice(0, conductor.executed).entries()) {
+  for (const [i, command] of scenario.commands.slice(0, schedule.executed).entries()) {
     const reason = whyFaultIsFutile(resolveProcessRoles(command, world), world);
     if (reason !== null && !caveats.some(({ cause }) => cause?.command === i))
       warnings.push(
         `${formatTimedCommand({ at: command.at, action: command })} changed nothing: ${formatStatement(reason, english)}`,
       );
   }
-  for (const { at, action, reason } of conductor.discouraged)
+  for (const { at, action, reason } of schedule.discouraged)
     warnings.push(
       `${formatTimedCommand({ at, action })} would be refused as a new action: ${formatStatement(reason, english)}`,
     );
   warnings.push(...notCarriedOut.map((each) => commandWarning(each, scenario)));
-  for (const { store, replicas, sinceUs, reason } of conductor.lost
+  for (const { store, replicas, sinceUs, reason } of schedule.lost
     ? []
     : pdOf(world).state.stalled(world.now))
     warnings.push(
       `store ${store} is Offline and has made no progress since ${formatTimeToMs(sinceUs)}, with ${replicas} ${replicas === 1 ? 'replica' : 'replicas'} left${reason === null ? '' : `: ${formatStatement(reason, english)}`}`,
     );
-  if (!conductor.lost) warnings.push(...slowStoreWarning(run));
+  if (!schedule.lost) warnings.push(...slowStoreWarning(run));
   for (const each of delivery)
     if (each.kind === 'changefeed' && isDeliveryStuck(each)) warnings.push(stuckWarning(each));
   if (hasReadWorkloads(scenario))
     warnings.push(...readerWarnings(run, (cause) => formatStatement(cause, english)));
-  warnings.push(...sinkWarnings(scenario, conductor.executed));
-  warnings.push(...filterWarnings(scenario, conductor.executed));
+  warnings.push(...sinkWarnings(scenario, schedule.executed));
+  warnings.push(...filterWarnings(scenario, schedule.executed));
   for (const { id, changefeed } of scenario.cluster.streaming ?? [])
-    if (!conductor.changefeeds.has(changefeed))
+    if (!schedule.changefeeds.has(changefeed))
       warnings.push(`changefeed ${changefeed} was removed, and the views of ${id} get nothing more from it`);
   if (run.state === 'full')
     warnings.push(

@@ -77,8 +77,8 @@ describe('a reader', () => {
     ]);
   });
 
-  const atFollower = (at: CauseSearchContext) =>
-    formatCause(awaitedRepliesObstacle('reader-follower', [{ ...READ, store: 'store-3' }], at));
+  const atFollower = (ctx: CauseSearchContext) =>
+    formatCause(awaitedRepliesObstacle('reader-follower', [{ ...READ, store: 'store-3' }], ctx));
 
   test('waits for its follower to reach the leader, and to apply what that has', () => {
     expect(atFollower(after(CUT('reader-follower')))).toBeNull();
@@ -99,17 +99,17 @@ describe('a lock', () => {
     txn: Partial<OpenTxn> = { name: null },
     ...script: TestScript
   ) {
-    const at = after(...script);
+    const ctx = after(...script);
     const lock = { startTs: START_TS, primary: encodeRawKey('z') };
-    Object.assign(storeActor(at.world.process('store-1')), { ledLock: () => ({ region: 1, lock }) });
-    Object.assign(clientActor(at.world.process('client-1')), {
+    Object.assign(storeActor(ctx.world.process('store-1')), { ledLock: () => ({ region: 1, lock }) });
+    Object.assign(clientActor(ctx.world.process('client-1')), {
       awaitedByTransaction: () => awaited,
       transaction: () => txn,
     });
-    return at;
+    return ctx;
   }
-  function rootOf(at: CauseSearchContext) {
-    const { chain, ...found } = must(lockObstacle('a', START_TS, at), 'cause');
+  function rootOf(ctx: CauseSearchContext) {
+    const { chain, ...found } = must(lockObstacle('a', START_TS, ctx), 'cause');
     return formatCause({ ...found, chain: chain.filter(([kind]) => kind !== 'via.lock') });
   }
 

@@ -53,43 +53,43 @@ type Holders = readonly Ts[];
 export function awaitedRepliesObstacle(
   asker: ProcessId,
   all: readonly AwaitedReply[],
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
   locks: Holders = [],
 ): MaybeObstacle {
-  return worstObstacle(...all.map((each) => ofOne(asker, each, at, locks)));
+  return worstObstacle(...all.map((each) => ofOne(asker, each, ctx, locks)));
 }
 
 function ofOne(
   asker: ProcessId,
   awaited: AwaitedReply,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
   locks: Holders,
 ): MaybeObstacle {
   switch (awaited.on) {
     case 'pd':
       return worstObstacle(
-        pdRequestObstacle(asker, awaited.member, at),
+        pdRequestObstacle(asker, awaited.member, ctx),
         awaited.isBackingOff ? backoff(asker) : null,
       );
     case 'region':
-      return ofCall(asker, awaited, at);
+      return ofCall(asker, awaited, ctx);
     case 'lock':
-      return lockObstacle(awaited.key, awaited.startTs, at, locks) ?? backoff(asker);
+      return lockObstacle(awaited.key, awaited.startTs, ctx, locks) ?? backoff(asker);
     case 'grant':
       return worstObstacle(
-        ...lockWaitsOf(at)
+        ...lockWaitsOf(ctx)
           .filter(({ startTs }) => startTs === awaited.startTs)
-          .map(({ key, holderTs }) => lockObstacle(key, holderTs, at, locks)),
+          .map(({ key, holderTs }) => lockObstacle(key, holderTs, ctx, locks)),
       );
     case 'target':
-      return ofTarget(asker, awaited, at);
+      return ofTarget(asker, awaited, ctx);
     default:
       return unreachable(awaited);
   }
 }
 
-function lockWaitsOf(at: CauseSearchContext): readonly LockWaitRow[] {
-  return at.once('lock waits', () => lockWaitsAtStores(at.world));
+function lockWaitsOf(ctx: CauseSearchContext): readonly LockWaitRow[] {
+  return ctx.once('lock waits', () => lockWaitsAtStores(ctx.world));
 }
 
 function backoff(asker: ProcessId): WaitObstacle {
@@ -99,26 +99,26 @@ function backoff(asker: ProcessId): WaitObstacle {
 function ofCall(
   asker: ProcessId,
   { key, pd, store, region: routed, isRead }: Extract<AwaitedReply, { on: 'region' }>,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
 ): MaybeObstacle {
-  const region = at.regions(at.world.process(pd).cluster).find(key)?.region;
+  const region = ctx.regions(ctx.world.process(pd).cluster).find(key)?.region;
   const waiting = store === null ? backoff(asker) : null;
   if (region === undefined) return waiting;
   // A read needs no disk, but waits for entries that are committed and not yet applied.
   const atLeader = (leader: ProcessId) =>
     isRead
-      ? worstObstacle(applyObstacle(leader, region.id, at), mergeObstacle(leader, region.id, at))
-      : ofWritingOnce(leader, region, at);
-  const { leader } = regionLeadership(region, at);
+      ? worstObstacle(applyObstacle(leader, region.id, ctx), mergeObstacle(leader, region.id, ctx))
+      : ofWritingOnce(leader, region, ctx);
+  const { leader } = regionLeadership(region, ctx);
   const found =
-    isRead && leader !== null && mayReadFollowers(asker, at)
-      ? ofReplicaRead(asker, store, leader, region, at)
-      : requestObstacle(asker, store, region, at, atLeader);
+    isRead && leader !== null && mayReadFollowers(asker, ctx)
+      ? ofReplicaRead(asker, store, leader, region, ctx)
+      : requestObstacle(asker, store, region, ctx, atLeader);
   // A former leader rejects a write only once its storage worker reaches it.
-  const queued = isRead || store === null ? null : workerObstacle(store, STORAGE_LANE, routed, at);
+  const queued = isRead || store === null ? null : workerObstacle(store, STORAGE_LANE, routed, ctx);
   const astray = withExpectedRecovery(
     'timeout',
-    worstObstacle(staleEpochObstacle(store, routed, at), queued),
+    worstObstacle(staleEpochObstacle(store, routed, ctx), queued),
   );
   return prependCauseLink(['via.region', region.id], worstObstacle(found, astray, waiting));
 }
@@ -137,17 +137,17 @@ function ofReplicaRead(
   store: ProcessId | null,
   leader: ProcessId,
   { id, peers }: Region,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
 ): MaybeObstacle {
   const ofReplica = (each: ProcessId) =>
     worstObstacle(
-      roundTripObstacle(reader, each, at),
-      roundTripObstacle(each, leader, at),
-      applyObstacle(each, id, at),
+      roundTripObstacle(reader, each, ctx),
+      roundTripObstacle(each, leader, ctx),
+      applyObstacle(each, id, ctx),
     );
   const best = mildestObstacle(peers.map(({ storeId }) => ofReplica(storeProcess(storeId))));
   if (store === null) return best;
-  const isBehind = appliedAt(store, id, at) < appliedAt(leader, id, at);
+  const isBehind = appliedAt(store, id, ctx) < appliedAt(leader, id, ctx);
   return worstObstacle(
     withExpectedRecovery('timeout', ofReplica(store)),
     best,
@@ -163,38 +163,38 @@ function appliedAt(store: ProcessId, region: RegionId, { world }: CauseSearchCon
 export function lockObstacle(
   key: string,
   startTs: Ts,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
   locks: Holders = [],
 ): MaybeObstacle {
-  return at.once(`lock ${startTs} ${locks.join()} ${key}`, () => followLock(key, startTs, at, locks));
+  return ctx.once(`lock ${startTs} ${locks.join()} ${key}`, () => followLock(key, startTs, ctx, locks));
 }
 
-function followLock(key: string, startTs: Ts, at: CauseSearchContext, locks: Holders): MaybeObstacle {
-  const { world } = at;
+function followLock(key: string, startTs: Ts, ctx: CauseSearchContext, locks: Holders): MaybeObstacle {
+  const { world } = ctx;
   for (const process of world.allProcesses()) {
     const led = isStore(process) && process.health !== 'down' ? storeActor(process).ledLock(key) : null;
     if (led?.lock.startTs !== startTs) continue;
-    const since = Math.max(0, world.now - at.ageUs(startTs));
+    const since = Math.max(0, world.now - ctx.ageUs(startTs));
     const abandoned = createObstacle(['cause.lock-abandoned', key], [process.id], { since, end: 'lock-ttl' });
     // Ending the transaction needs the Regions of both this lock and its primary.
     const regions = [encodeRawKey(key), led.lock.primary].map((each) =>
-      ofWritingKey(each, process.cluster, at),
+      ofWritingKey(each, process.cluster, ctx),
     );
-    const found = worstObstacle(ofHolder(key, startTs, since, at, locks) ?? abandoned, ...regions);
+    const found = worstObstacle(ofHolder(key, startTs, since, ctx, locks) ?? abandoned, ...regions);
     return prependCauseLink(['via.lock', key, led.region, storeActor(process).storeId, since], found);
   }
   return null;
 }
 
-function ofWritingKey(key: string, cluster: ClusterName, at: CauseSearchContext): MaybeObstacle {
-  const region = at.regions(cluster).find(key)?.region;
+function ofWritingKey(key: string, cluster: ClusterName, ctx: CauseSearchContext): MaybeObstacle {
+  const region = ctx.regions(cluster).find(key)?.region;
   if (region === undefined) return null;
-  const { leader, lost } = regionLeadership(region, at);
-  return leader === null ? lost : ofWritingOnce(leader, region, at);
+  const { leader, lost } = regionLeadership(region, ctx);
+  return leader === null ? lost : ofWritingOnce(leader, region, ctx);
 }
 
-function ofWritingOnce(leader: ProcessId, region: Region, at: CauseSearchContext): MaybeObstacle {
-  return at.once(`writing ${leader} ${region.id}`, () => writeObstacle(leader, region, at));
+function ofWritingOnce(leader: ProcessId, region: Region, ctx: CauseSearchContext): MaybeObstacle {
+  return ctx.once(`writing ${leader} ${region.id}`, () => writeObstacle(leader, region, ctx));
 }
 
 /**
@@ -205,18 +205,18 @@ function ofHolder(
   key: string,
   startTs: Ts,
   since: SimTime,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
   locks: Holders,
 ): MaybeObstacle {
-  for (const process of clientProcesses(at.world)) {
+  for (const process of clientProcesses(ctx.world)) {
     const { id } = process;
     const client = clientActor(process);
     const awaited = client.awaitedByTransaction(startTs);
     if (awaited === null) continue;
     if (locks.includes(startTs)) return createObstacle(['cause.deadlock', key], [id], { end: 'timeout' });
     const stuck =
-      processObstacle(id, at) ??
-      (locks.length < LOCKS_MAX ? awaitedRepliesObstacle(id, awaited, at, [...locks, startTs]) : null);
+      processObstacle(id, ctx) ??
+      (locks.length < LOCKS_MAX ? awaitedRepliesObstacle(id, awaited, ctx, [...locks, startTs]) : null);
     // A transaction that only waits for another keeps its locks alive with heartbeats, so they do not expire.
     const expiring =
       stuck !== null && waitNeedsUserAction(stuck) && stuck.end !== 'commit'
@@ -251,11 +251,11 @@ function heldBy(txn: OpenTxn | null, key: string, client: ProcessId, since: SimT
 function ofTarget(
   asker: ProcessId,
   { server, error, retryAt }: Extract<AwaitedReply, { on: 'target' }>,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
 ): MaybeObstacle {
-  const way = serverObstacle(asker, server, at);
+  const way = serverObstacle(asker, server, ctx);
   if (error?.[0] === 'sink.error') {
-    const refusal = refusalObstacle(server, error[1], retryAt, at);
+    const refusal = refusalObstacle(server, error[1], retryAt, ctx);
     return worstObstacle(way, keepIfLateOrBlocking(retryAt !== null, refusal));
   }
   return worstObstacle(
@@ -267,6 +267,6 @@ function ofTarget(
 }
 
 /** Returns what keeps `asker` from writing to a server with one disk. */
-export function serverObstacle(asker: ProcessId, server: ProcessId, at: CauseSearchContext): MaybeObstacle {
-  return worstObstacle(roundTripObstacle(asker, server, at), diskObstacle(server, at));
+export function serverObstacle(asker: ProcessId, server: ProcessId, ctx: CauseSearchContext): MaybeObstacle {
+  return worstObstacle(roundTripObstacle(asker, server, ctx), diskObstacle(server, ctx));
 }

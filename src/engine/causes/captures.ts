@@ -23,34 +23,36 @@ import type { CauseSearchContext } from './search-context.ts';
 export function whatCaptureWaitsFor(
   process: ProcessId,
   changefeed: ChangefeedId,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
 ): CaptureWaits {
-  return at.once(`${process} ${changefeed}`, () => captureActor(at.world.process(process)).waits(changefeed));
+  return ctx.once(`${process} ${changefeed}`, () =>
+    captureActor(ctx.world.process(process)).waits(changefeed),
+  );
 }
 
 /** Returns the owner of a changefeed's capture cluster, or else why there is no working owner. */
 export function findCdcOwnerOrObstacle(
   changefeed: ChangefeedId,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
 ): { readonly owner: ProcessId | null; readonly lost: MaybeObstacle } {
   const none = (lost: MaybeObstacle) => ({ owner: null, lost });
-  const all = captureProcesses(at.world, changefeed);
-  const away = all.map(({ id }) => ofAbsence(id, at));
+  const all = captureProcesses(ctx.world, changefeed);
+  const away = all.map(({ id }) => ofAbsence(id, ctx));
   if (!away.includes(null)) return none(allMembersObstacle(away));
   // The downstream cluster has a capture and an etcd of its own.
   const isUpstream = all[0]?.cluster === 'upstream';
-  const etcd = isUpstream ? prependCauseLink(['via.etcd'], etcdObstacle(at)) : null;
+  const etcd = isUpstream ? prependCauseLink(['via.etcd'], etcdObstacle(ctx)) : null;
   if (blocksAllProgress(etcd)) return none(etcd);
-  const elected = isUpstream ? (etcdRow(at.world)?.owner ?? null) : null;
-  const lapsing = elected === null ? null : etcdSessionObstacle(elected, changefeed, at);
+  const elected = isUpstream ? (etcdRow(ctx.world)?.owner ?? null) : null;
+  const lapsing = elected === null ? null : etcdSessionObstacle(elected, changefeed, ctx);
   if (lapsing !== null) return none(prependCauseLink(['via.owner'], lapsing));
-  const owner = cdcOwner(at.world, changefeed);
-  if (owner !== undefined && ofAbsence(owner, at) === null) return { owner, lost: null };
+  const owner = cdcOwner(ctx.world, changefeed);
+  if (owner !== undefined && ofAbsence(owner, ctx) === null) return { owner, lost: null };
   const candidates = elected === null ? all.map(({ id }) => id) : [processOfCapture(elected)];
   return none(
     prependCauseLink(
       ['via.owner'],
-      mildestObstacle(candidates.map((id) => processObstacle(id, at) ?? ofCampaign(id, changefeed, at))),
+      mildestObstacle(candidates.map((id) => processObstacle(id, ctx) ?? ofCampaign(id, changefeed, ctx))),
     ),
   );
 }
@@ -59,13 +61,13 @@ export function findCdcOwnerOrObstacle(
 export function captureEtcdObstacle(
   process: ProcessId,
   changefeed: ChangefeedId,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
 ): MaybeObstacle {
-  const { etcd } = whatCaptureWaitsFor(process, changefeed, at);
-  const isUpstream = at.world.process(process).cluster === 'upstream';
+  const { etcd } = whatCaptureWaitsFor(process, changefeed, ctx);
+  const isUpstream = ctx.world.process(process).cluster === 'upstream';
   return prependCauseLink(
     ['via.etcd'],
-    isUpstream ? etcdWriteObstacle(process, etcd, at) : serverObstacle(process, etcd, at),
+    isUpstream ? etcdWriteObstacle(process, etcd, ctx) : serverObstacle(process, etcd, ctx),
   );
 }
 
@@ -76,39 +78,39 @@ export function captureEtcdObstacle(
 export function etcdSessionObstacle(
   capture: CaptureId,
   changefeed: ChangefeedId,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
 ): MaybeObstacle {
   const process = processOfCapture(capture);
-  const absence = ofAbsence(process, at);
-  if (absence === null && whatCaptureWaitsFor(process, changefeed, at).capture === capture) return null;
+  const absence = ofAbsence(process, ctx);
+  if (absence === null && whatCaptureWaitsFor(process, changefeed, ctx).capture === capture) return null;
   const found =
     absence ??
     createObstacle(['cause.old-session', process], [process], { weightUs: OBSTACLE_WEIGHT_US.stop });
-  const lease = etcdLeases(at.world).leases.find(({ owner }) => owner === process);
+  const lease = etcdLeases(ctx.world).leases.find(({ owner }) => owner === process);
   return withExpectedRecovery(
     'lease',
     found,
-    lease !== undefined && lease.expiresAtUs > at.world.now ? lease.expiresAtUs : null,
+    lease !== undefined && lease.expiresAtUs > ctx.world.now ? lease.expiresAtUs : null,
   );
 }
 
-function ofAbsence(process: ProcessId, at: CauseSearchContext): MaybeObstacle {
-  const isUpstream = at.world.process(process).cluster === 'upstream';
+function ofAbsence(process: ProcessId, ctx: CauseSearchContext): MaybeObstacle {
+  const isUpstream = ctx.world.process(process).cluster === 'upstream';
   return (
-    processObstacle(process, at) ??
-    (isUpstream ? keepIfLateOrBlocking(false, etcdPathObstacle(process, at)) : null)
+    processObstacle(process, ctx) ??
+    (isUpstream ? keepIfLateOrBlocking(false, etcdPathObstacle(process, ctx)) : null)
   );
 }
 
-function ofCampaign(process: ProcessId, changefeed: ChangefeedId, at: CauseSearchContext): MaybeObstacle {
-  if (captureActor(at.world.process(process)).isDrained)
+function ofCampaign(process: ProcessId, changefeed: ChangefeedId, ctx: CauseSearchContext): MaybeObstacle {
+  if (captureActor(ctx.world.process(process)).isDrained)
     return createObstacle(['cause.drained', process], [process], {
       weightUs: OBSTACLE_WEIGHT_US.stop,
       end: 'restart',
     });
-  const hasSession = whatCaptureWaitsFor(process, changefeed, at).capture !== null;
+  const hasSession = whatCaptureWaitsFor(process, changefeed, ctx).capture !== null;
   return worstObstacle(
-    captureEtcdObstacle(process, changefeed, at),
+    captureEtcdObstacle(process, changefeed, ctx),
     createObstacle(hasSession ? ['cause.no-owner'] : ['cause.joining', process], [process]),
   );
 }

@@ -29,39 +29,39 @@ const withSink = scriptRunnerFor(tinyScenario({ changefeeds: [{ id: 'cf', spans:
 const FIRST = 'span [−∞, n) capture-a';
 const SECOND = 'span [n, +∞) capture-b';
 
-const causeIn = (at: CauseSearchContext) => formatCause(changefeedObstacle('cf', at));
-const captureOf = (at: CauseSearchContext, id: string) => captureActor(at.world.process(id));
+const causeIn = (ctx: CauseSearchContext) => formatCause(changefeedObstacle('cf', ctx));
+const captureOf = (ctx: CauseSearchContext, id: string) => captureActor(ctx.world.process(id));
 
-function withOwner(changes: (own: OwnerWaits) => Partial<OwnerWaits>, at = after()): CauseSearchContext {
-  const own = must(captureOf(at, 'capture-a').waits('cf').owner, 'owner');
-  overrideMethodResult(captureOf(at, 'capture-a'), 'waits', { owner: { ...own, ...changes(own) } });
-  return at;
+function withOwner(changes: (own: OwnerWaits) => Partial<OwnerWaits>, ctx = after()): CauseSearchContext {
+  const own = must(captureOf(ctx, 'capture-a').waits('cf').owner, 'owner');
+  overrideMethodResult(captureOf(ctx, 'capture-a'), 'waits', { owner: { ...own, ...changes(own) } });
+  return ctx;
 }
 
 /**
  * Gives the span of `capture-b` these waits, or removes it if `changes` is null. With `isSlowest` this span holds the checkpoint back,
  * otherwise the other span.
  */
-function withSpan(changes: Partial<SpanWaits> | null, isSlowest = true, at = after()): CauseSearchContext {
-  const { spans } = captureOf(at, 'capture-b').waits('cf');
-  overrideMethodResult(captureOf(at, 'capture-b'), 'waits', {
+function withSpan(changes: Partial<SpanWaits> | null, isSlowest = true, ctx = after()): CauseSearchContext {
+  const { spans } = captureOf(ctx, 'capture-b').waits('cf');
+  overrideMethodResult(captureOf(ctx, 'capture-b'), 'waits', {
     spans: changes === null ? [] : spans.map((span) => ({ ...span, ...changes })),
   });
   const checkpointOf = (i: number) => composeTs((i === 1) === isSlowest ? 1 : 2, 0);
   return withOwner(
     (own) => ({ spans: own.spans.map((span, i) => ({ ...span, checkpoint: checkpointOf(i) })) }),
-    at,
+    ctx,
   );
 }
 
 describe('a changefeed is late', () => {
   test('beyond the lag of a healthy cluster, and during its start beyond twice that', () => {
     const isLate = (times: number, ageUs: number) => {
-      const at = after();
-      Object.assign(at.run.conductor, {
-        askedAt: new Map([['cf', CLUSTER_STARTED_AT - ageUs * changefeedLagLimitUs('cf', at)]]),
+      const ctx = after();
+      Object.assign(ctx.run.schedule, {
+        askedAt: new Map([['cf', CLUSTER_STARTED_AT - ageUs * changefeedLagLimitUs('cf', ctx)]]),
       });
-      return changefeedLagCause('cf', times * changefeedLagLimitUs('cf', at), at) !== null;
+      return changefeedLagCause('cf', times * changefeedLagLimitUs('cf', ctx), ctx) !== null;
     };
     expect([isLate(1, 2), isLate(1.1, 2), isLate(2, 1.9), isLate(2.1, 1.9)]).toEqual([
       false,
@@ -86,15 +86,15 @@ describe('a changefeed is late', () => {
 
   test('if a range of a replicating span is', () => {
     const isLate = (state: SpanWaits['state']) => {
-      const at = after();
-      const [range] = must(captureOf(at, 'capture-b').waits('cf').spans[0], 'span').ranges;
+      const ctx = after();
+      const [range] = must(captureOf(ctx, 'capture-b').waits('cf').spans[0], 'span').ranges;
       const own = must(range, 'range');
       const subscription = { ...must(own.subscription, 'subscription'), resolved: composeTs(1, 0) };
       return (
         changefeedLagCause(
           'cf',
           0,
-          withSpan({ state, ranges: [own, { ...own, subscription }] }, true, at),
+          withSpan({ state, ranges: [own, { ...own, subscription }] }, true, ctx),
         ) !== null
       );
     };
@@ -105,20 +105,20 @@ describe('a changefeed is late', () => {
     const early = scriptRunnerFor(tinyScenario(), S);
     const usualUs = changefeedLagLimitUs('cf', early()) + 3 * tinyScenario().config.ticdc.ownerTickUs;
     const moments = [early(usualUs - S), early(usualUs - S + 1), early('kill process=capture-a')];
-    expect(moments.map((at) => isChangefeedStartDelayed('cf', at))).toEqual([false, true, true]);
+    expect(moments.map((ctx) => isChangefeedStartDelayed('cf', ctx))).toEqual([false, true, true]);
   });
 });
 
 describe('its state', () => {
-  function inState(state: string, error: ChangefeedStateInfo['error'], at = withSink()) {
-    at.run.watch.positions.conditions.set('cf', {
+  function inState(state: string, error: ChangefeedStateInfo['error'], ctx = withSink()) {
+    ctx.run.watch.positions.conditions.set('cf', {
       state,
       reason: ['feed.created'],
       since: 0,
       error,
       restarts: 0,
     });
-    return formatCause(changefeedLagCause('cf', 0, at));
+    return formatCause(changefeedLagCause('cf', 0, ctx));
   }
   const REFUSED = ['feed.sink-failed', 'capture-b#1', ['sink.error', 'Full']] as const;
 
@@ -203,14 +203,14 @@ describe('its owner', () => {
   });
 
   test('is catching up only if the checkpoint has just moved, or every span is resolved beyond it', () => {
-    const stalled = (at: CauseSearchContext) => {
-      at.run.watch.positions.changefeeds.set('cf', {
+    const stalled = (ctx: CauseSearchContext) => {
+      ctx.run.watch.positions.changefeeds.set('cf', {
         checkpoint: composeTs(1, 0),
         resolved: TS_ZERO,
         movedAt: 0,
         stoodUs: [0, 0],
       });
-      return causeIn(at);
+      return causeIn(ctx);
     };
     const CATCHING_UP = 'catching-up (step)';
     expect([
@@ -262,11 +262,11 @@ describe('a span', () => {
 
   test('that is being prepared names its scan only once the takeover is slow', () => {
     const preparing = (ms: number, state: SpanWaits['state'] = 'Preparing') => {
-      const at = withSpan({ state, since: CLUSTER_STARTED_AT - ms * MS });
-      overrideMethodResult(storeActor(at.world.process('store-2')), 'resolverWaits', {
+      const ctx = withSpan({ state, since: CLUSTER_STARTED_AT - ms * MS });
+      overrideMethodResult(storeActor(ctx.world.process('store-2')), 'resolverWaits', {
         scanSince: CLUSTER_STARTED_AT,
       });
-      return spanPreparationObstacle('cf', 'capture-b', at)?.says[0];
+      return spanPreparationObstacle('cf', 'capture-b', ctx)?.says[0];
     };
     expect([preparing(600), preparing(601), preparing(601, 'Replicating')]).toEqual([
       'cause.takeover',
@@ -284,10 +284,12 @@ describe('a span', () => {
 
   test('that still replicates does not wait for the capture that it moves to', () => {
     const moving = (state: SpanWaits['state']) => {
-      const at = after();
-      const own = must(captureOf(at, 'capture-a').waits('cf').spans[0], 'span');
-      overrideMethodResult(captureOf(at, 'capture-a'), 'waits', { spans: [{ ...own, state }] });
-      return causeIn(withOwner(() => ({ spans: [{ ...own, holders: ['capture-a#1', 'capture-b#1'] }] }), at));
+      const ctx = after();
+      const own = must(captureOf(ctx, 'capture-a').waits('cf').spans[0], 'span');
+      overrideMethodResult(captureOf(ctx, 'capture-a'), 'waits', { spans: [{ ...own, state }] });
+      return causeIn(
+        withOwner(() => ({ spans: [{ ...own, holders: ['capture-a#1', 'capture-b#1'] }] }), ctx),
+      );
     };
     expect([moving('Replicating'), moving('Stopping')]).toEqual([
       'catching-up (step)',

@@ -21,8 +21,8 @@ const [PUT_A, PUT_Z] = ['put key=a value=v', 'put key=z value=v'];
 const STALL = 'stall-lane process=store-1 lane=storage';
 
 describe('writes', () => {
-  const waitsIn = (at: CauseSearchContext) =>
-    writeWaitCauses(at).map(({ regions, cause, refused }) => [
+  const waitsIn = (ctx: CauseSearchContext) =>
+    writeWaitCauses(ctx).map(({ regions, cause, refused }) => [
       regions,
       formatCause(cause),
       ...(refused ? ['refused'] : []),
@@ -49,15 +49,15 @@ describe('writes', () => {
 
   test('that are only slowed wait after 250 ms, and if more than ordinary work is in the way', () => {
     const slowed = (addMs: number, us: number, isUnserved = false) => {
-      const at = after(`slow-link from=client-1 to=store-1 addUs=${addMs}ms`);
-      const slot = { request: 1, invokedAtUs: at.world.now - us };
+      const ctx = after(`slow-link from=client-1 to=store-1 addUs=${addMs}ms`);
+      const slot = { request: 1, invokedAtUs: ctx.world.now - us };
       const call = { on: 'region', key: '', pd: 'pd-1', store: 'store-1', region: 1, sentAt: 0 };
-      Object.assign(clientActor(at.world.process('client-1')), {
+      Object.assign(clientActor(ctx.world.process('client-1')), {
         busyThreads: () => [{ slot }],
         awaited: () => [call],
       });
-      Object.assign(at.run.watch.service, { isUnserved: () => isUnserved });
-      return writeWaitCauses(at).length;
+      Object.assign(ctx.run.watch.service, { isUnserved: () => isUnserved });
+      return writeWaitCauses(ctx).length;
     };
     expect([
       slowed(30, 240 * MS),
@@ -78,10 +78,10 @@ describe('writes', () => {
 
   test('are refused while their leader is out of timestamps', () => {
     const refusing = (isOutOfTimestamps: boolean, ...script: TestScript) => {
-      const at = after(...script);
-      Object.assign(at.run.watch.service, { refusals: [{ key: '', cluster: 'upstream', from: 0 }] });
-      overrideMethodResult(storeActor(at.world.process('store-1')), 'waits', { isOutOfTimestamps });
-      return waitsIn(at);
+      const ctx = after(...script);
+      Object.assign(ctx.run.watch.service, { refusals: [{ key: '', cluster: 'upstream', from: 0 }] });
+      overrideMethodResult(storeActor(ctx.world.process('store-1')), 'waits', { isOutOfTimestamps });
+      return waitsIn(ctx);
     };
     expect(refusing(false, 'kill process=pd-1')).toEqual([]);
     expect(refusing(true, 'kill process=pd-1')).toEqual([[[1], 'pd > down pd-1 (restart)', 'refused']]);
@@ -91,9 +91,9 @@ describe('writes', () => {
 
   test('in a Region with a known outage wait for what hinders its leader, unless that is little', () => {
     const inOutage = (addMs: number) => {
-      const at = after('kill process=store-3', `slow-disk process=store-2 addUs=${addMs}ms`);
-      Object.defineProperty(at.run.watch.service.outages, 'gaps', { value: [{ regions: [1], from: 0 }] });
-      return waitsIn(at);
+      const ctx = after('kill process=store-3', `slow-disk process=store-2 addUs=${addMs}ms`);
+      Object.defineProperty(ctx.run.watch.service.outages, 'gaps', { value: [{ regions: [1], from: 0 }] });
+      return waitsIn(ctx);
     };
     expect([inOutage(20), inOutage(30)]).toEqual([
       [],
@@ -104,15 +104,15 @@ describe('writes', () => {
   test.each<[GapCause, string]>([
     ['switchover', 'switchover (step)'],
     ['disaster', 'disaster (recovery)'],
-  ])('have one cause during a %s', (cause, told) => {
-    const at = after('kill process=store-1');
-    Object.defineProperty(at.run.watch.service, 'moving', { value: { cause, from: 0 } });
-    expect(waitsIn(at)).toEqual([[[], told]]);
+  ])('have one cause during a %s', (cause, words) => {
+    const ctx = after('kill process=store-1');
+    Object.defineProperty(ctx.run.watch.service, 'moving', { value: { cause, from: 0 } });
+    expect(waitsIn(ctx)).toEqual([[[], words]]);
   });
 });
 
 describe('slow requests', () => {
-  const slowIn = (at: CauseSearchContext) => slowRequests(at.world.process('client-1'), at);
+  const slowIn = (ctx: CauseSearchContext) => slowRequests(ctx.world.process('client-1'), ctx);
 
   test('are listed oldest first', () => {
     expect(slowIn(after(STALL, PUT_A, 'put key=b value=v', 100 * MS, 'put key=c value=v'))).toMatchObject([
@@ -123,11 +123,11 @@ describe('slow requests', () => {
 
   test('are catching up if all their calls are recent, and nothing is in the way', () => {
     const withCalls = (...agesMs: number[]) => {
-      const at = after();
+      const ctx = after();
       const calls = agesMs.map((ms) => ({ on: 'pd', member: 'pd-1', sentAt: S - ms * MS }));
       const busyThreads = () => [{ slot: { invokedAtUs: 0 } }];
-      Object.assign(clientActor(at.world.process('client-1')), { busyThreads, awaited: () => calls });
-      return slowIn(at).map(({ found }) => formatCause(found));
+      Object.assign(clientActor(ctx.world.process('client-1')), { busyThreads, awaited: () => calls });
+      return slowIn(ctx).map(({ found }) => formatCause(found));
     };
     expect([withCalls(10, 40), withCalls(10, 60), withCalls()]).toEqual([
       ['retrying client-1 (step)'],
@@ -144,8 +144,8 @@ describe('a reader', () => {
   ];
   const reading = scriptRunnerFor(tinyScenario({ ...NO_CHANGEFEED, splitKeys: [] }, { workload }), S);
   const causeAfter = (...script: TestScript) => {
-    const at = reading(...script);
-    return formatCause(readClientWaitCause(at.world.process('reader-r'), at));
+    const ctx = reading(...script);
+    return formatCause(readClientWaitCause(ctx.world.process('reader-r'), ctx));
   };
 
   test('has no cause while it is answered', () => {
@@ -155,15 +155,15 @@ describe('a reader', () => {
   test.each<[ClientFailure, string]>([
     [['failure.no-timestamp'], 'pd > down pd-1 (restart)'],
     [['failure.no-replica'], 'read-fails failure.no-replica (retry)'],
-  ])('whose reads fail at once names the failure, or PD if it needs that: %j', (trouble, cause) => {
-    const at = reading('kill process=pd-1');
-    const process = at.world.process('reader-r');
+  ])('whose reads fail at once names the failure, or PD if it needs that: %j', (failure, cause) => {
+    const ctx = reading('kill process=pd-1');
+    const process = ctx.world.process('reader-r');
     Object.defineProperties(readerActor(process), {
       busyThreads: { value: () => [] },
-      recent: { value: { ended: [{ trouble }] } },
+      recent: { value: { ended: [{ trouble: failure }] } },
       tally: { value: { silentSinceUs: 0 } },
     });
-    expect(formatCause(readClientWaitCause(process, at))).toBe(cause);
+    expect(formatCause(readClientWaitCause(process, ctx))).toBe(cause);
   });
 
   test('is its own cause while it is stopped', () => {

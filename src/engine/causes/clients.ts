@@ -27,17 +27,17 @@ import { writeObstacle, regionLeadership, whatReplicaWaitsFor } from './region.t
 const REQUESTS_MAX = 32;
 
 /** Returns why writes wait, with the Regions that share each cause. A stopped Region counts even if no client writes to it. */
-export function writeWaitCauses(at: CauseSearchContext): Service['waits'] {
-  const { service } = at.run.watch;
-  const { moving } = service;
-  if (moving !== null)
-    return [{ regions: [], cause: causeOfObstacle(ofMoving(moving.cause, at), moving.from) }];
-  const clients = clientProcesses(at.world).filter((process) => service.counts(process));
+export function writeWaitCauses(ctx: CauseSearchContext): Service['waits'] {
+  const { service } = ctx.run.watch;
+  const { recoveryGap } = service;
+  if (recoveryGap !== null)
+    return [{ regions: [], cause: causeOfObstacle(ofMoving(recoveryGap.cause, ctx), recoveryGap.from) }];
+  const clients = clientProcesses(ctx.world).filter((process) => service.counts(process));
   const waits = new Map<string, { regions: Set<RegionId>; cause: Cause; refused: boolean }>();
   for (const [region, cause, refused = false] of [
-    ...refusingRegions(at),
-    ...stoppedRegions(at),
-    ...clients.flatMap((client) => lateWrites(client, at)),
+    ...refusingRegions(ctx),
+    ...stoppedRegions(ctx),
+    ...clients.flatMap((client) => lateWrites(client, ctx)),
   ]) {
     const key = `${cause.says.join()} ${cause.end} ${refused} ${region === null} ${innermostChainLink(cause, 'via.lock') === undefined}`;
     const wait = waits.get(key) ?? { regions: new Set(), cause, refused };
@@ -54,54 +54,54 @@ export function writeWaitCauses(at: CauseSearchContext): Service['waits'] {
 function ofMoving(why: GapCause, { run, world }: CauseSearchContext): WaitObstacle {
   if (why === 'switchover') return createObstacle(['cause.switchover'], []);
   return createObstacle(['cause.disaster'], [], {
-    end: isRecovering(run.conductor.failover, world) ? 'step' : 'recovery',
+    end: isRecovering(run.schedule.failover, world) ? 'step' : 'recovery',
   });
 }
 
 type Waiting = readonly [region: RegionId | null, cause: Cause, refused?: boolean];
 
-function refusingRegions(at: CauseSearchContext): Waiting[] {
-  return at.run.watch.service.refusals.flatMap(({ key, cluster, from }): Waiting[] => {
-    const region = at.regions(cluster).find(key)?.region;
-    const leader = region === undefined ? null : regionLeadership(region, at).leader;
+function refusingRegions(ctx: CauseSearchContext): Waiting[] {
+  return ctx.run.watch.service.refusals.flatMap(({ key, cluster, from }): Waiting[] => {
+    const region = ctx.regions(cluster).find(key)?.region;
+    const leader = region === undefined ? null : regionLeadership(region, ctx).leader;
     if (region === undefined || leader === null) return [];
-    const waits = whatReplicaWaitsFor(leader, region.id, at);
+    const waits = whatReplicaWaitsFor(leader, region.id, ctx);
     // Check that the store still lacks timestamps, because the list of Regions that refuse writes is only as recent as the last sample.
     if (waits?.isOutOfTimestamps !== true) return [];
     const found =
-      pdRequestObstacle(leader, waits.pd, at) ?? createObstacle(['cause.finding-pd', leader], [leader]);
+      pdRequestObstacle(leader, waits.pd, ctx) ?? createObstacle(['cause.finding-pd', leader], [leader]);
     return [[region.id, causeOfObstacle(found, from), true]];
   });
 }
 
-function stoppedRegions(at: CauseSearchContext): Waiting[] {
-  const { service } = at.run.watch;
-  if (!service.isServedUpstream || (!at.isDisturbed && service.outages.gaps.length === 0)) return [];
+function stoppedRegions(ctx: CauseSearchContext): Waiting[] {
+  const { service } = ctx.run.watch;
+  if (!service.isServedUpstream || (!ctx.isDisturbed && service.outages.gaps.length === 0)) return [];
   const stoppedAt = new Map(
     service.outages.gaps.flatMap(({ regions, from }) => regions.map((id) => [id, from] as const)),
   );
-  return [...at.regions('upstream').all()].flatMap(({ region }): Waiting[] => {
+  return [...ctx.regions('upstream').all()].flatMap(({ region }): Waiting[] => {
     const since = stoppedAt.get(region.id);
-    const { leader, lost } = regionLeadership(region, at);
-    const found = leader !== null && since !== undefined ? writeObstacle(leader, region, at) : lost;
+    const { leader, lost } = regionLeadership(region, ctx);
+    const found = leader !== null && since !== undefined ? writeObstacle(leader, region, ctx) : lost;
     // Require an obstacle that exists now, because the list of outages is only as recent as the last sample.
     return keepIfLateOrBlocking(
       since !== undefined && (found?.weightUs ?? 0) >= OBSTACLE_WEIGHT_US.work,
       found,
     ) === null
       ? []
-      : [[region.id, causeOfObstacle(found, since ?? at.world.now)]];
+      : [[region.id, causeOfObstacle(found, since ?? ctx.world.now)]];
   });
 }
 
-function lateWrites(client: Process, at: CauseSearchContext): Waiting[] {
-  const { world, run } = at;
-  const stopped = processObstacle(client.id, at);
+function lateWrites(client: Process, ctx: CauseSearchContext): Waiting[] {
+  const { world, run } = ctx;
+  const stopped = processObstacle(client.id, ctx);
   if (stopped !== null)
     return clientActor(client).hasWorkLeft ? [[null, causeOfObstacle(stopped, world.now)]] : [];
-  return slowRequests(client, at).flatMap(({ request, since, found }): Waiting[] => {
+  return slowRequests(client, ctx).flatMap(({ request, since, found }): Waiting[] => {
     const isHindered =
-      world.now - since > readOutageThresholdUs(run.watch.patience.waitsUs) &&
+      world.now - since > readOutageThresholdUs(run.watch.thresholds.waitsUs) &&
       (found?.weightUs ?? 0) > OBSTACLE_WEIGHT_US.work;
     // Lock waits are normal in a healthy cluster, so a slow request alone is not reported.
     if (!blocksAllProgress(found) && !isHindered && !run.watch.service.isUnserved(request, world.now))
@@ -113,9 +113,9 @@ function lateWrites(client: Process, at: CauseSearchContext): Waiting[] {
 }
 
 /** Returns a client's requests that have taken longer than distance explains, oldest first, and at most `REQUESTS_MAX` of them. */
-export function slowRequests(client: Process, at: CauseSearchContext) {
+export function slowRequests(client: Process, ctx: CauseSearchContext) {
   const actor = clientActor(client);
-  const lateAt = at.world.now - at.run.watch.patience.waitsUs;
+  const lateAt = ctx.world.now - ctx.run.watch.thresholds.waitsUs;
   return actor
     .busyThreads()
     .filter(({ slot }) => slot.invokedAtUs < lateAt)
@@ -126,7 +126,7 @@ export function slowRequests(client: Process, at: CauseSearchContext) {
       const isMoving =
         awaited.length > 0 && awaited.every((each) => 'sentAt' in each && each.sentAt >= lateAt);
       const found = worstObstacle(
-        awaitedRepliesObstacle(client.id, awaited, at),
+        awaitedRepliesObstacle(client.id, awaited, ctx),
         isMoving ? routineWorkObstacle(['cause.retrying', client.id], [client.id]) : null,
       );
       return { request: slot.request, since: slot.invokedAtUs, isOfWorkload: workload !== null, found };
@@ -134,30 +134,30 @@ export function slowRequests(client: Process, at: CauseSearchContext) {
 }
 
 /** Returns why a read client gets no answer; null while it gets answers, or has nothing left to read. */
-export function readClientWaitCause(reader: Process, at: CauseSearchContext): Cause | null {
-  const { world, run } = at;
+export function readClientWaitCause(reader: Process, ctx: CauseSearchContext): Cause | null {
+  const { world, run } = ctx;
   const actor = readerActor(reader);
-  const stopped = processObstacle(reader.id, at);
+  const stopped = processObstacle(reader.id, ctx);
   if (stopped !== null) return actor.hasWorkLeft ? causeOfObstacle(stopped, world.now) : null;
-  const slow = slowRequests(reader, at);
+  const slow = slowRequests(reader, ctx);
   const since = Math.min(
     slow[0]?.since ?? world.now,
     actor.hasWorkLeft ? (actor.tally.silentSinceUs ?? world.now) : world.now,
   );
-  const found = worstObstacle(...slow.map((each) => each.found), ofLastRead(reader, at));
-  return blocksAllProgress(found) || world.now - since > readOutageThresholdUs(run.watch.patience.waitsUs)
+  const found = worstObstacle(...slow.map((each) => each.found), ofLastRead(reader, ctx));
+  return blocksAllProgress(found) || world.now - since > readOutageThresholdUs(run.watch.thresholds.waitsUs)
     ? causeOfObstacle(found, since)
     : null;
 }
 
 /** Returns why a read client's last read failed. A read that is rejected at once leaves no open request to examine. */
-function ofLastRead(reader: Process, at: CauseSearchContext): MaybeObstacle {
+function ofLastRead(reader: Process, ctx: CauseSearchContext): MaybeObstacle {
   const actor = readerActor(reader);
   const failure = actor.recent.ended.at(-1)?.trouble ?? null;
   if (failure === null || !actor.hasWorkLeft) return null;
   const found = routineWorkObstacle(['cause.read-fails', failure], [reader.id]);
   const needsPd = failure[0] === 'failure.safe-point-unknown' || failure[0] === 'failure.no-timestamp';
-  return worstObstacle(needsPd ? pdRequestObstacle(reader.id, actor.pdMember, at) : null, {
+  return worstObstacle(needsPd ? pdRequestObstacle(reader.id, actor.pdMember, ctx) : null, {
     ...found,
     end: failure[0] === 'failure.gc-too-early' ? 'change' : 'retry',
   });

@@ -7,14 +7,14 @@ import { formatCause, regionOf, scriptRunnerFor, tinyScenario } from './testing.
 import type { TestScript } from './testing.ts';
 
 test('an operator needs the stores that its step names, beyond a majority', () => {
-  const at = scriptRunnerFor(tinyScenario(), S)('kill process=store-3');
-  const [region, target] = [regionOf(at, 1), regionOf(at, 2)];
+  const ctx = scriptRunnerFor(tinyScenario(), S)('kill process=store-3');
+  const [region, target] = [regionOf(ctx, 1), regionOf(ctx, 2)];
   const steps = [
     { type: 'transfer-leader', toStore: 2 },
     { type: 'transfer-leader', toStore: 3 },
     { type: 'merge', target },
   ] as const;
-  expect(steps.map((step) => formatCause(adminOrderObstacle(['operator', region, step], at)))).toEqual([
+  expect(steps.map((step) => formatCause(adminOrderObstacle(['operator', region, step], ctx)))).toEqual([
     null,
     'down store-3 (restart)',
     'replicas 1 > down store-3 (restart)',

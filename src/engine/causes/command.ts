@@ -19,65 +19,70 @@ import { applyObstacle, requestObstacle, writeObstacle } from './region.ts';
 import { statementObstacle } from './statement.ts';
 
 /** Returns what keeps an operator's request from being carried out. */
-export function adminOrderObstacle(order: AdminOrder, at: CauseSearchContext): MaybeObstacle {
+export function adminOrderObstacle(order: AdminOrder, ctx: CauseSearchContext): MaybeObstacle {
   switch (order[0]) {
     case 'operator':
-      return worstObstacle(pdObstacle(at), ofOperator(order[1].id, order[2], at));
+      return worstObstacle(pdObstacle(ctx), ofOperator(order[1].id, order[2], ctx));
     case 'leave':
     case 'evict':
     case 'label':
     case 'scheduler':
     case 'config':
     case 'rolling':
-      return pdObstacle(at);
+      return pdObstacle(ctx);
     case 'create':
     case 'begin':
-      return ofOwner(order[1].id, null, at);
+      return ofOwner(order[1].id, null, ctx);
     case 'update':
     case 'pause':
     case 'resume':
     case 'remove':
-      return ofOwner(order[1], null, at);
+      return ofOwner(order[1], null, ctx);
     case 'move':
       return worstObstacle(
-        ofOwner(order[1], order[3], at),
-        spanPreparationObstacle(order[1], order[3], at),
-        changefeedObstacle(order[1], at),
+        ofOwner(order[1], order[3], ctx),
+        spanPreparationObstacle(order[1], order[3], ctx),
+        changefeedObstacle(order[1], ctx),
       );
     case 'drain':
-      return ofOwner('', order[1], at);
+      return ofOwner('', order[1], ctx);
     case 'typed':
-      return ofClient(order[3] ?? FIRST_CLIENT_ID, at);
+      return ofClient(order[3] ?? FIRST_CLIENT_ID, ctx);
     case 'ddl':
-      return ofClient(FIRST_CLIENT_ID, at);
+      return ofClient(FIRST_CLIENT_ID, ctx);
     case 'sql':
-      return statementObstacle(order[1], at);
+      return statementObstacle(order[1], ctx);
     default:
       return unreachable(order);
   }
 }
 
-function ofOwner(changefeed: ChangefeedId, capture: ProcessId | null, at: CauseSearchContext): MaybeObstacle {
-  const { owner, lost } = findCdcOwnerOrObstacle(changefeed, at);
+function ofOwner(
+  changefeed: ChangefeedId,
+  capture: ProcessId | null,
+  ctx: CauseSearchContext,
+): MaybeObstacle {
+  const { owner, lost } = findCdcOwnerOrObstacle(changefeed, ctx);
   return owner === null
     ? lost
     : worstObstacle(
-        captureEtcdObstacle(owner, changefeed, at),
-        roundTripObstacle(owner, capture ?? owner, at),
+        captureEtcdObstacle(owner, changefeed, ctx),
+        roundTripObstacle(owner, capture ?? owner, ctx),
       );
 }
 
-function ofClient(client: ProcessId, at: CauseSearchContext): MaybeObstacle {
-  const typed = () => slowRequests(at.world.process(client), at).filter(({ isOfWorkload }) => !isOfWorkload);
-  return processObstacle(client, at) ?? worstObstacle(...typed().map(({ found }) => found));
+function ofClient(client: ProcessId, ctx: CauseSearchContext): MaybeObstacle {
+  const typed = () =>
+    slowRequests(ctx.world.process(client), ctx).filter(({ isOfWorkload }) => !isOfWorkload);
+  return processObstacle(client, ctx) ?? worstObstacle(...typed().map(({ found }) => found));
 }
 
 /** Returns what delays a PD operator. PD sends each step to the Region's leader. */
-function ofOperator(id: RegionId, step: Step | PdOrder, at: CauseSearchContext): MaybeObstacle {
-  const region = at.regions('upstream').byId(id)?.region;
+function ofOperator(id: RegionId, step: Step | PdOrder, ctx: CauseSearchContext): MaybeObstacle {
+  const region = ctx.regions('upstream').byId(id)?.region;
   if (region === undefined) return null;
-  return requestObstacle(pdLeader(at.world), null, region, at, (leader) =>
-    worstObstacle(ofStep(step, region, leader, at), writeObstacle(leader, region, at)),
+  return requestObstacle(pdLeader(ctx.world), null, region, ctx, (leader) =>
+    worstObstacle(ofStep(step, region, leader, ctx), writeObstacle(leader, region, ctx)),
   );
 }
 
@@ -89,9 +94,9 @@ function ofStep(
   step: Step | PdOrder,
   { id, peers }: Region,
   leader: ProcessId,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
 ): MaybeObstacle {
-  const ofStore = (store: StoreId) => serverObstacle(leader, storeProcess(store), at);
+  const ofStore = (store: StoreId) => serverObstacle(leader, storeProcess(store), ctx);
   switch (step.type) {
     case 'merge':
       return prependCauseLink(
@@ -99,12 +104,12 @@ function ofStep(
         worstObstacle(...peers.map(({ storeId }) => ofStore(storeId))),
       );
     case 'transfer-leader':
-      return worstObstacle(ofStore(step.toStore), applyObstacle(storeProcess(step.toStore), id, at));
+      return worstObstacle(ofStore(step.toStore), applyObstacle(storeProcess(step.toStore), id, ctx));
     case 'add-peer':
     case 'move-peer':
       return worstObstacle(
         ofStore(step.type === 'add-peer' ? step.store : step.to),
-        workerObstacle(leader, 'snapshot', id, at),
+        workerObstacle(leader, 'snapshot', id, ctx),
       );
     default:
       return null;

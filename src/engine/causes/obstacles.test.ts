@@ -23,13 +23,13 @@ const after = scriptRunnerFor(
 
 describe('a process', () => {
   test('that is down waits for a restart, and one that is paused to be resumed', () => {
-    const at = after('kill process=store-1', 'pause process=store-2');
-    expect(['store-1', 'store-2', 'store-3'].map((id) => formatCause(processObstacle(id, at)))).toEqual([
+    const ctx = after('kill process=store-1', 'pause process=store-2');
+    expect(['store-1', 'store-2', 'store-3'].map((id) => formatCause(processObstacle(id, ctx)))).toEqual([
       'down store-1 (restart)',
       'paused store-2 (resume)',
       null,
     ]);
-    expect(processObstacle('store-1', at)).toMatchObject({
+    expect(processObstacle('store-1', ctx)).toMatchObject({
       who: ['store-1'],
       since: FROM + MS,
       weightUs: OBSTACLE_WEIGHT_US.stop,
@@ -37,9 +37,9 @@ describe('a process', () => {
   });
 
   test('of a lost upstream cluster needs a recovery', () => {
-    const at = after('kill process=store-1', 'kill process=r-pd-1');
-    at.run.conductor.lost = true;
-    expect(['store-1', 'r-pd-1'].map((id) => processObstacle(id, at)?.end)).toEqual(['recovery', 'restart']);
+    const ctx = after('kill process=store-1', 'kill process=r-pd-1');
+    ctx.run.schedule.lost = true;
+    expect(['store-1', 'r-pd-1'].map((id) => processObstacle(id, ctx)?.end)).toEqual(['recovery', 'restart']);
   });
 });
 
@@ -48,14 +48,14 @@ describe('a link', () => {
   const linkAfter = (...script: TestScript) => linkObstacle('store-1', 'store-2', after(...script));
 
   test('has only the faults of its own direction, but an answer needs both', () => {
-    const at = after(`cut-link ${LINK}`, 'stall-disk process=store-3');
+    const ctx = after(`cut-link ${LINK}`, 'stall-disk process=store-3');
     const others = [
-      linkObstacle('store-2', 'store-1', at),
-      linkObstacle('store-1', 'store-3', at),
-      linkObstacle('store-3', 'store-2', at),
+      linkObstacle('store-2', 'store-1', ctx),
+      linkObstacle('store-1', 'store-3', ctx),
+      linkObstacle('store-3', 'store-2', ctx),
     ];
     expect(others).toEqual([null, null, null]);
-    expect(formatCause(roundTripObstacle('store-2', 'store-1', at))).toBe('link-cut store-1 store-2 (heal)');
+    expect(formatCause(roundTripObstacle('store-2', 'store-1', ctx))).toBe('link-cut store-1 store-2 (heal)');
   });
 
   test('from a process to itself is never in the way', () => {
@@ -79,16 +79,16 @@ describe('a link', () => {
   });
 
   test('into or out of a zone that is cut off names the process in that zone', () => {
-    const at = after('slow-disk process=store-3', 'partition-az az=az-2');
-    for (const found of [linkObstacle('store-1', 'store-2', at), linkObstacle('store-2', 'store-1', at)])
+    const ctx = after('slow-disk process=store-3', 'partition-az az=az-2');
+    for (const found of [linkObstacle('store-1', 'store-2', ctx), linkObstacle('store-2', 'store-1', ctx)])
       expect(found).toMatchObject({ says: ['cause.zone-cut-off', 'az-2', 'store-2'], who: ['store-2'] });
   });
 
   /** Returns the obstacle on a link after `changes` were made directly to its connection's state. */
   function linkWith(changes: object, ...script: TestScript) {
-    const at = after(...script);
-    Object.assign(must(at.world.process('store-1').out.get('store-2'), 'connection'), changes);
-    return formatCause(linkObstacle('store-1', 'store-2', at));
+    const ctx = after(...script);
+    Object.assign(must(ctx.world.process('store-1').out.get('store-2'), 'connection'), changes);
+    return formatCause(linkObstacle('store-1', 'store-2', ctx));
   }
 
   test.each(['dead', 'half-open'])(
@@ -114,41 +114,44 @@ describe('a link', () => {
 });
 
 test('a disk is stalled or slow by its own faults, of which the heaviest counts', () => {
-  const at = after(
+  const ctx = after(
     'slow-disk process=store-1',
     'stall-disk process=store-1',
     'slow-disk process=store-2 addUs=30ms',
   );
-  expect(formatCause(diskObstacle('store-1', at))).toBe('disk-stalled store-1 (heal)');
-  expect(diskObstacle('store-2', at)).toMatchObject({
+  expect(formatCause(diskObstacle('store-1', ctx))).toBe('disk-stalled store-1 (heal)');
+  expect(diskObstacle('store-2', ctx)).toMatchObject({
     says: ['cause.disk-slow', 'store-2', 30 * MS],
     weightUs: 120 * MS,
   });
-  expect(diskObstacle('store-3', at)).toBeNull();
+  expect(diskObstacle('store-3', ctx)).toBeNull();
 });
 
 describe('a worker', () => {
   test('is stalled for one lane of one store, and for all Regions or one', () => {
-    const at = after('stall-lane process=store-1 lane=cdc', 'stall-lane process=store-2 lane=apply region=1');
+    const ctx = after(
+      'stall-lane process=store-1 lane=cdc',
+      'stall-lane process=store-2 lane=apply region=1',
+    );
     expect(
-      [workerObstacle('store-1', 'cdc', 2, at), workerObstacle('store-2', 'apply', 1, at)].map(formatCause),
+      [workerObstacle('store-1', 'cdc', 2, ctx), workerObstacle('store-2', 'apply', 1, ctx)].map(formatCause),
     ).toEqual(['worker-stalled store-1 cdc (heal)', 'worker-stalled store-2 apply (heal)']);
     const others = [
-      workerObstacle('store-1', 'apply', 1, at),
-      workerObstacle('store-2', 'apply', 2, at),
-      workerObstacle('store-3', 'cdc', 1, at),
+      workerObstacle('store-1', 'apply', 1, ctx),
+      workerObstacle('store-2', 'apply', 2, ctx),
+      workerObstacle('store-3', 'cdc', 1, ctx),
     ];
     expect(others).toEqual([null, null, null]);
   });
 
   test('that only waits for a sick disk names the disk', () => {
-    const at = after(
+    const ctx = after(
       'stall-disk process=store-1 io=all',
       'slow-disk process=store-2 io=all',
       'stall-disk process=store-2',
     );
-    expect(formatCause(workerObstacle('store-1', 'apply', 1, at))).toBe('disk-stalled store-1 (heal)');
-    expect(workerObstacle('store-2', 'apply', 1, at)).toMatchObject({
+    expect(formatCause(workerObstacle('store-1', 'apply', 1, ctx))).toBe('disk-stalled store-1 (heal)');
+    expect(workerObstacle('store-2', 'apply', 1, ctx)).toMatchObject({
       says: ['cause.disk-slow', 'store-2', 20 * MS],
       weightUs: 80 * MS,
     });
@@ -156,13 +159,13 @@ describe('a worker', () => {
 });
 
 test('a wrong clock weighs its error, but less than any step of a recovery', () => {
-  const at = after('clock-skew process=pd-1 offsetUs=-50ms', 'clock-skew process=store-1 offsetUs=9s');
-  expect(clockObstacle('pd-1', at)).toMatchObject({
+  const ctx = after('clock-skew process=pd-1 offsetUs=-50ms', 'clock-skew process=store-1 offsetUs=9s');
+  expect(clockObstacle('pd-1', ctx)).toMatchObject({
     says: ['cause.clock', 'pd-1'],
     weightUs: 50 * MS,
     since: FROM + MS,
   });
-  expect([clockObstacle('store-1', at)?.weightUs, clockObstacle('store-2', at)]).toEqual([200 * MS, null]);
+  expect([clockObstacle('store-1', ctx)?.weightUs, clockObstacle('store-2', ctx)]).toEqual([200 * MS, null]);
 });
 
 test('a target’s error lasts until its fault is healed only if all writes get it', () => {

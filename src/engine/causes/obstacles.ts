@@ -32,7 +32,7 @@ export function processObstacle(id: ProcessId, { world, run }: CauseSearchContex
   const process = world.process(id);
   const { health, stoppedAt, cluster } = process;
   if (health === 'up') return null;
-  const isGone = !hasDisk(process) || (run.conductor.lost && cluster === 'upstream');
+  const isGone = !hasDisk(process) || (run.schedule.lost && cluster === 'upstream');
   const wayBack = health === 'down' ? 'restart' : 'resume';
   return createObstacle([`cause.${health}`, id], [id], {
     weightUs: OBSTACLE_WEIGHT_US.stop,
@@ -42,18 +42,18 @@ export function processObstacle(id: ProcessId, { world, run }: CauseSearchContex
 }
 
 /** Returns what keeps `from` from getting an answer from `to`. */
-export function roundTripObstacle(from: ProcessId, to: ProcessId, at: CauseSearchContext): MaybeObstacle {
-  if (from === to) return processObstacle(to, at);
-  return at.once(
+export function roundTripObstacle(from: ProcessId, to: ProcessId, ctx: CauseSearchContext): MaybeObstacle {
+  if (from === to) return processObstacle(to, ctx);
+  return ctx.once(
     `${from}>${to}`,
-    () => processObstacle(to, at) ?? worstObstacle(linkObstacle(from, to, at), linkObstacle(to, from, at)),
+    () => processObstacle(to, ctx) ?? worstObstacle(linkObstacle(from, to, ctx), linkObstacle(to, from, ctx)),
   );
 }
 
 /** Returns what is wrong with the link from `from` to `to`, in that direction only. */
-export function linkObstacle(from: ProcessId, to: ProcessId, at: CauseSearchContext): MaybeObstacle {
-  const [sender, receiver] = [at.world.process(from), at.world.process(to)];
-  const broken = ofFaults([from, to], at, (effect, fault) => {
+export function linkObstacle(from: ProcessId, to: ProcessId, ctx: CauseSearchContext): MaybeObstacle {
+  const [sender, receiver] = [ctx.world.process(from), ctx.world.process(to)];
+  const broken = ofFaults([from, to], ctx, (effect, fault) => {
     if (
       !('from' in effect) ||
       !matchesEndpoint(effect.from, from, sender.zone) ||
@@ -64,7 +64,7 @@ export function linkObstacle(from: ProcessId, to: ProcessId, at: CauseSearchCont
       return [['cause.link-slow', from, to, effect.addUs], PASSES * effect.addUs];
     if (effect.type === 'link-lossy')
       return [['cause.link-lossy', from, to], LOSS_US_PER_PPM * effect.lossPpm];
-    const says = at.run.conductor.faults.find(({ id }) => id === fault)?.says;
+    const says = ctx.run.schedule.faults.find(({ id }) => id === fault)?.says;
     if (says?.[0] !== 'fault.zone-cut-off') return [['cause.link-cut', from, to], OBSTACLE_WEIGHT_US.stop];
     return [['cause.zone-cut-off', says[1], sender.zone === says[1] ? from : to], OBSTACLE_WEIGHT_US.stop];
   });
@@ -73,17 +73,17 @@ export function linkObstacle(from: ProcessId, to: ProcessId, at: CauseSearchCont
   if (direction === undefined || broken?.says[0] === 'cause.link-lossy') return broken;
   const stop = (says: CauseStatement, end: WaitObstacle['end']) =>
     worstObstacle(broken, createObstacle(says, [from, to], { weightUs: OBSTACLE_WEIGHT_US.stop, end }));
-  if (isReconnecting(at.world, sender, receiver, direction))
+  if (isReconnecting(ctx.world, sender, receiver, direction))
     return stop(['cause.reconnecting', from, to], 'retry');
   if (direction.state === 'dead' || direction.state === 'half-open')
     return stop(['cause.connection', from, to], 'timeout');
   const isDelayed =
-    direction.backlog.length > 0 || direction.lastDueAt - at.world.now > at.run.watch.patience.waitsUs;
+    direction.backlog.length > 0 || direction.lastDueAt - ctx.world.now > ctx.run.watch.thresholds.waitsUs;
   return broken ?? (isDelayed ? routineWorkObstacle(['cause.in-transit', from, to], [from, to]) : null);
 }
 
-export function diskObstacle(process: ProcessId, at: CauseSearchContext): MaybeObstacle {
-  return ofFaults([process], at, (effect) => {
+export function diskObstacle(process: ProcessId, ctx: CauseSearchContext): MaybeObstacle {
+  return ofFaults([process], ctx, (effect) => {
     if (effect.type === 'disk-stalled' && effect.process === process)
       return [['cause.disk-stalled', process], OBSTACLE_WEIGHT_US.stop];
     if (effect.type !== 'disk-slow' || effect.process !== process) return null;
@@ -99,24 +99,24 @@ export function workerObstacle(
   process: ProcessId,
   lane: string,
   region: RegionId,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
 ): MaybeObstacle {
-  const found = ofFaults([process], at, (effect) => {
+  const found = ofFaults([process], ctx, (effect) => {
     if (!('lane' in effect) || effect.process !== process || effect.lane !== lane) return null;
     if (effect.type === 'lane-slow')
       return [['cause.disk-slow', process, effect.addUs], PASSES * effect.addUs];
     const isMeant = effect.tag === undefined || effect.tag === workerTaskTagOfRegion(region);
     return isMeant ? [['cause.worker-stalled', process, lane], OBSTACLE_WEIGHT_US.stop] : null;
   });
-  const disk = found && diskObstacle(process, at);
+  const disk = found && diskObstacle(process, ctx);
   return disk?.fault === found?.fault ? disk : found;
 }
 
-export function clockObstacle(process: ProcessId, at: CauseSearchContext): MaybeObstacle {
-  const offsetUs = Math.abs(at.world.conditions.clockOffsetUs(process, at.world.now));
+export function clockObstacle(process: ProcessId, ctx: CauseSearchContext): MaybeObstacle {
+  const offsetUs = Math.abs(ctx.world.conditions.clockOffsetUs(process, ctx.world.now));
   // Cap the weight of a clock error below that of a recovery step, since timestamps continue from wherever the clock is.
   const weightUs = Math.min(offsetUs, 2 * OBSTACLE_WEIGHT_US.work);
-  return ofFaults([process], at, (effect) =>
+  return ofFaults([process], ctx, (effect) =>
     effect.type === 'clock-skew' && effect.process === process ? [['cause.clock', process], weightUs] : null,
   );
 }
@@ -126,10 +126,10 @@ export function refusalObstacle(
   server: ProcessId,
   error: string,
   retryAt: SimTime | null,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
 ): WaitObstacle {
   const says: CauseStatement = ['cause.refused', server, error];
-  const lasting = ofFaults([server], at, (effect) => {
+  const lasting = ofFaults([server], ctx, (effect) => {
     if (effect.type !== 'writes-refused' || effect.process !== server) return null;
     return [says, effect.percent === 100 ? OBSTACLE_WEIGHT_US.stop : 2 * OBSTACLE_WEIGHT_US.step];
   });

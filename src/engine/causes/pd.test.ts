@@ -20,10 +20,10 @@ import {
 } from './testing.ts';
 
 /** Makes the saved timestamp window of `pd-1` reach `leftMs` beyond the present. */
-function withWindow(leftMs: number, at: CauseSearchContext): CauseSearchContext {
-  const nowMs = (at.world.now + at.world.wallOffsetUs(at.world.process('pd-1'))) / MS;
-  overrideMethodResult(pdOf(at.world, 'pd-1'), 'status', { savedMs: nowMs + leftMs });
-  return at;
+function withWindow(leftMs: number, ctx: CauseSearchContext): CauseSearchContext {
+  const nowMs = (ctx.world.now + ctx.world.wallOffsetUs(ctx.world.process('pd-1'))) / MS;
+  overrideMethodResult(pdOf(ctx.world, 'pd-1'), 'status', { savedMs: nowMs + leftMs });
+  return ctx;
 }
 
 describe('a single PD', () => {
@@ -48,8 +48,8 @@ describe('a single PD', () => {
   });
 
   test('needs its disk to start', () => {
-    const at = after('stall-disk process=pd-1', 'kill process=pd-1', 'restart process=pd-1');
-    expect(formatCause(pdObstacle(at))).toBe('pd > disk-stalled pd-1 (heal)');
+    const ctx = after('stall-disk process=pd-1', 'kill process=pd-1', 'restart process=pd-1');
+    expect(formatCause(pdObstacle(ctx))).toBe('pd > disk-stalled pd-1 (heal)');
   });
 
   test('of the downstream cluster does not depend on the upstream one', () => {
@@ -78,8 +78,8 @@ describe('three members with etcd inside, led by pd-1', () => {
     ],
     [['kill process=pd-3', 'slow-disk process=pd-2'], null, 'disk-slow pd-2 20000 (heal-delay)'],
   ])('PD and etcd need a leader and a majority: %j', (script, pd, etcd) => {
-    const at = after(...script);
-    expect([formatCause(pdObstacle(at)), formatCause(etcdObstacle(at))]).toEqual([pd, etcd]);
+    const ctx = after(...script);
+    expect([formatCause(pdObstacle(ctx)), formatCause(etcdObstacle(ctx))]).toEqual([pd, etcd]);
   });
 
   test('a store that asks another member has to find the leader', () => {
@@ -93,17 +93,20 @@ describe('three members with etcd inside, led by pd-1', () => {
   });
 
   test('any member that reaches the leader gives access to etcd', () => {
-    const at = after('cut-link from=store-1 to=pd-1');
-    expect([etcdPathObstacle('store-1', at), etcdWriteObstacle('store-1', 'pd-2', at)]).toEqual([null, null]);
-    expect(formatCause(etcdWriteObstacle('store-1', 'pd-1', at))).toBe('link-cut store-1 pd-1 (timeout)');
+    const ctx = after('cut-link from=store-1 to=pd-1');
+    expect([etcdPathObstacle('store-1', ctx), etcdWriteObstacle('store-1', 'pd-2', ctx)]).toEqual([
+      null,
+      null,
+    ]);
+    expect(formatCause(etcdWriteObstacle('store-1', 'pd-1', ctx))).toBe('link-cut store-1 pd-1 (timeout)');
   });
 
   test('without a leader of etcd, nobody’s way to it is blamed', () => {
-    const at = after('kill process=pd-1');
-    expect([etcdPathObstacle('store-1', at), formatCause(etcdWriteObstacle('store-1', 'pd-2', at))]).toEqual([
-      null,
-      'down pd-1 (pd-election)',
-    ]);
+    const ctx = after('kill process=pd-1');
+    expect([
+      etcdPathObstacle('store-1', ctx),
+      formatCause(etcdWriteObstacle('store-1', 'pd-2', ctx)),
+    ]).toEqual([null, 'down pd-1 (pd-election)']);
   });
 
   test('a leader that cannot save its window is replaced', () => {

@@ -22,22 +22,22 @@ import type { CauseSearchContext } from './search-context.ts';
 export function pdRequestObstacle(
   asker: ProcessId,
   member: ProcessId,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
 ): MaybeObstacle {
-  const found = at.once(`pd ${asker} ${member}`, () => {
-    if (at.world.process(member).cluster !== 'upstream')
+  const found = ctx.once(`pd ${asker} ${member}`, () => {
+    if (ctx.world.process(member).cluster !== 'upstream')
       return worstObstacle(
-        roundTripObstacle(asker, member, at),
-        pdOf(at.world, member).serving ? null : diskObstacle(member, at),
+        roundTripObstacle(asker, member, ctx),
+        pdOf(ctx.world, member).serving ? null : diskObstacle(member, ctx),
       );
-    const leadership = pdLeadership(at);
+    const leadership = pdLeadership(ctx);
     const { leader, lost } = leadership;
-    const way = pathToLeaderObstacle(asker, leadership, at);
+    const way = pathToLeaderObstacle(asker, leadership, ctx);
     if (leader === null) return worstObstacle(lost, way);
     if (member === leader) return way;
     return worstObstacle(
       way,
-      withExpectedRecovery('timeout', roundTripObstacle(asker, member, at)),
+      withExpectedRecovery('timeout', roundTripObstacle(asker, member, ctx)),
       createObstacle(['cause.finding-pd', asker], [asker]),
     );
   });
@@ -45,12 +45,12 @@ export function pdRequestObstacle(
 }
 
 /** Returns what keeps the upstream PD's timestamps from following the time, although PD answers. */
-export function pdTimeObstacle(at: CauseSearchContext): MaybeObstacle {
-  const { leader } = pdLeadership(at);
+export function pdTimeObstacle(ctx: CauseSearchContext): MaybeObstacle {
+  const { leader } = pdLeadership(ctx);
   return leader === null
     ? null
-    : at.once('pd time hindered', () =>
-        prependCauseLink(['via.pd'], worstObstacle(clockObstacle(leader, at), ofWindow(leader, at))),
+    : ctx.once('pd time hindered', () =>
+        prependCauseLink(['via.pd'], worstObstacle(clockObstacle(leader, ctx), ofWindow(leader, ctx))),
       );
 }
 
@@ -58,66 +58,66 @@ export function pdTimeObstacle(at: CauseSearchContext): MaybeObstacle {
 export function etcdWriteObstacle(
   asker: ProcessId,
   member: ProcessId,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
 ): MaybeObstacle {
-  const own = etcdObstacle(at);
-  const { leader } = etcdLeadership(at);
+  const own = etcdObstacle(ctx);
+  const { leader } = etcdLeadership(ctx);
   if (leader === null) return own;
   const through = worstObstacle(
-    roundTripObstacle(asker, member, at),
-    roundTripObstacle(member, leader, at),
-    diskObstacle(member, at),
+    roundTripObstacle(asker, member, ctx),
+    roundTripObstacle(member, leader, ctx),
+    diskObstacle(member, ctx),
   );
-  return worstObstacle(own, etcdPathObstacle(asker, at), withExpectedRecovery('timeout', through));
+  return worstObstacle(own, etcdPathObstacle(asker, ctx), withExpectedRecovery('timeout', through));
 }
 
 /** Returns what keeps `asker` from reaching any working member of etcd. */
-export function etcdPathObstacle(asker: ProcessId, at: CauseSearchContext): MaybeObstacle {
-  const { leader } = etcdLeadership(at);
+export function etcdPathObstacle(asker: ProcessId, ctx: CauseSearchContext): MaybeObstacle {
+  const { leader } = etcdLeadership(ctx);
   if (leader === null) return null;
   return mildestObstacle(
-    etcdGroup(at).voters.map((member) =>
-      worstObstacle(roundTripObstacle(asker, member, at), roundTripObstacle(member, leader, at)),
+    etcdGroup(ctx).voters.map((member) =>
+      worstObstacle(roundTripObstacle(asker, member, ctx), roundTripObstacle(member, leader, ctx)),
     ),
   );
 }
 
-export function etcdObstacle(at: CauseSearchContext): MaybeObstacle {
-  const { leader, heirs, lost } = etcdLeadership(at);
-  const group = etcdGroup(at);
-  if (leader !== null) return quorumObstacle(group, leader, at, (voter) => diskObstacle(voter, at));
-  if (heirs.length > 0) return electing(lost);
+export function etcdObstacle(ctx: CauseSearchContext): MaybeObstacle {
+  const { leader, candidates, lost } = etcdLeadership(ctx);
+  const group = etcdGroup(ctx);
+  if (leader !== null) return quorumObstacle(group, leader, ctx, (voter) => diskObstacle(voter, ctx));
+  if (candidates.length > 0) return electing(lost);
   return group.voters.length > 1 ? prependCauseLink(['via.pd-majority'], lost) : lost;
 }
 
 /** Returns what keeps PD from serving any client. */
-export function pdObstacle(at: CauseSearchContext): MaybeObstacle {
-  return prependCauseLink(['via.pd'], pdLeadership(at).lost);
+export function pdObstacle(ctx: CauseSearchContext): MaybeObstacle {
+  return prependCauseLink(['via.pd'], pdLeadership(ctx).lost);
 }
 
-function pdLeadership(at: CauseSearchContext): RaftLeadership {
-  return at.once('pd leadership', () => {
-    const { world } = at;
+function pdLeadership(ctx: CauseSearchContext): RaftLeadership {
+  return ctx.once('pd leadership', () => {
+    const { world } = ctx;
     const members = pdMembers(world);
     const leader = pdLeader(world);
     if (
-      processObstacle(leader, at) === null &&
+      processObstacle(leader, ctx) === null &&
       pdOf(world, leader).serving &&
-      !blocksAllProgress(ofLease(leader, at))
+      !blocksAllProgress(ofLease(leader, ctx))
     )
-      return { leader, heirs: [], lost: null };
+      return { leader, candidates: [], lost: null };
     const obstacles = members.map(
-      (member) => processObstacle(member, at) ?? worstObstacle(ofLease(member, at), ofWindow(member, at)),
+      (member) => processObstacle(member, ctx) ?? worstObstacle(ofLease(member, ctx), ofWindow(member, ctx)),
     );
-    const etcd = usesEtcd(at) ? etcdObstacle(at) : null;
-    const heirs = members.filter((_, i) => !blocksAllProgress(obstacles[i] ?? null));
-    if (heirs.length === 0)
+    const etcd = usesEtcd(ctx) ? etcdObstacle(ctx) : null;
+    const candidates = members.filter((_, i) => !blocksAllProgress(obstacles[i] ?? null));
+    if (candidates.length === 0)
       return {
         leader: null,
-        heirs,
+        candidates,
         lost: keepIfLateOrBlocking(false, etcd) ?? allMembersObstacle(obstacles),
       };
-    return { leader: null, heirs, lost: worstObstacle(etcd, electing(worstObstacle(...obstacles))) };
+    return { leader: null, candidates, lost: worstObstacle(etcd, electing(worstObstacle(...obstacles))) };
   });
 }
 
@@ -129,20 +129,20 @@ function electing(lost: MaybeObstacle): MaybeObstacle {
 }
 
 /** Returns what keeps a PD member from holding the leader's lease in etcd. */
-function ofLease(member: ProcessId, at: CauseSearchContext): MaybeObstacle {
-  if (!usesEtcd(at)) return null;
-  return at.world.hasProcess(ETCD)
-    ? roundTripObstacle(member, ETCD, at)
-    : quorumObstacle(etcdGroup(at), member, at);
+function ofLease(member: ProcessId, ctx: CauseSearchContext): MaybeObstacle {
+  if (!usesEtcd(ctx)) return null;
+  return ctx.world.hasProcess(ETCD)
+    ? roundTripObstacle(member, ETCD, ctx)
+    : quorumObstacle(etcdGroup(ctx), member, ctx);
 }
 
 /** Returns what keeps PD from saving a new timestamp window. PD's time stops once the saved window is used up. */
-function ofWindow(member: ProcessId, at: CauseSearchContext): MaybeObstacle {
-  if (!hasUsedWindow(member, at)) return null;
-  if (!usesEtcd(at)) return diskObstacle(member, at);
-  return at.world.hasProcess(ETCD)
-    ? etcdObstacle(at)
-    : worstObstacle(etcdObstacle(at), withExpectedRecovery('pd-election', diskObstacle(member, at)));
+function ofWindow(member: ProcessId, ctx: CauseSearchContext): MaybeObstacle {
+  if (!hasUsedWindow(member, ctx)) return null;
+  if (!usesEtcd(ctx)) return diskObstacle(member, ctx);
+  return ctx.world.hasProcess(ETCD)
+    ? etcdObstacle(ctx)
+    : worstObstacle(etcdObstacle(ctx), withExpectedRecovery('pd-election', diskObstacle(member, ctx)));
 }
 
 function hasUsedWindow(member: ProcessId, { world }: CauseSearchContext): boolean {
@@ -157,13 +157,13 @@ function usesEtcd({ run, world }: CauseSearchContext): boolean {
   return run.scenario.cluster.etcd === null || pdMembers(world).length > 1;
 }
 
-function etcdLeadership(at: CauseSearchContext): RaftLeadership {
-  return at.once('etcd leadership', () => leadershipOf(etcdGroup(at), at));
+function etcdLeadership(ctx: CauseSearchContext): RaftLeadership {
+  return ctx.once('etcd leadership', () => leadershipOf(etcdGroup(ctx), ctx));
 }
 
-function etcdGroup(at: CauseSearchContext): RaftGroup {
-  return at.once('etcd', () => {
-    const { world, run } = at;
+function etcdGroup(ctx: CauseSearchContext): RaftGroup {
+  return ctx.once('etcd', () => {
+    const { world, run } = ctx;
     const voters = etcdMembersOf(run.scenario);
     const termOf = (member: ProcessId) => embeddedEtcd(world, member)?.term ?? 0;
     const [leader = null] = voters

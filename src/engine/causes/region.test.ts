@@ -26,18 +26,18 @@ import type { TestScript } from './testing.ts';
 
 const after = scriptRunnerFor(tinyScenario(NO_CHANGEFEED), S);
 
-const storeOf = (at: CauseSearchContext, id: string) => storeActor(at.world.process(id));
+const storeOf = (ctx: CauseSearchContext, id: string) => storeActor(ctx.world.process(id));
 
 /** Makes the replicas of `store` report these waits. */
-function waiting(store: string, waits: Partial<ReplicaWaits>, at: CauseSearchContext): CauseSearchContext {
-  overrideMethodResult(storeOf(at, store), 'waits', waits);
-  return at;
+function waiting(store: string, waits: Partial<ReplicaWaits>, ctx: CauseSearchContext): CauseSearchContext {
+  overrideMethodResult(storeOf(ctx, store), 'waits', waits);
+  return ctx;
 }
 
 describe('the leadership of a Region', () => {
-  const leadership = (at: CauseSearchContext) => {
-    const { leader, heirs, lost } = regionLeadership(regionOf(at, 1), at);
-    return [leader, heirs, formatCause(lost)];
+  const leadership = (ctx: CauseSearchContext) => {
+    const { leader, candidates, lost } = regionLeadership(regionOf(ctx, 1), ctx);
+    return [leader, candidates, formatCause(lost)];
   };
 
   test('survives the loss of one follower', () => {
@@ -45,13 +45,13 @@ describe('the leadership of a Region', () => {
   });
 
   test('is lost with its leader, until the first timer of the others starts an election', () => {
-    const at = waiting(
+    const ctx = waiting(
       'store-2',
       { electionLeftUs: 700 },
       waiting('store-3', { electionLeftUs: 400 }, after('kill process=store-1')),
     );
-    expect(leadership(at)).toEqual([null, ['store-2', 'store-3'], 'leader 1 > down store-1 (election)']);
-    expect(regionLeadership(regionOf(at, 1), at).lost?.endsAt).toBe(at.world.now + 400);
+    expect(leadership(ctx)).toEqual([null, ['store-2', 'store-3'], 'leader 1 > down store-1 (election)']);
+    expect(regionLeadership(regionOf(ctx, 1), ctx).lost?.endsAt).toBe(ctx.world.now + 400);
   });
 
   test('is lost by a leader that is cut off, although it still takes itself for one', () => {
@@ -75,13 +75,13 @@ describe('the leadership of a Region', () => {
   });
 
   /** Makes the replica on `store` consider itself leader, in a term that differs by `terms` from the real leader's. */
-  function withRival(store: string, terms: number, at = after()): CauseSearchContext {
-    const { raft } = must(storeOf(at, 'store-1').replica(1), 'leader');
-    overrideMethodResult(storeOf(at, store), 'replica', {
+  function withRival(store: string, terms: number, ctx = after()): CauseSearchContext {
+    const { raft } = must(storeOf(ctx, 'store-1').replica(1), 'leader');
+    overrideMethodResult(storeOf(ctx, store), 'replica', {
       isLeader: true,
       raft: { term: raft.term + terms } as typeof raft,
     });
-    return at;
+    return ctx;
   }
 
   test('belongs to the newest term', () => {
@@ -92,8 +92,8 @@ describe('the leadership of a Region', () => {
   });
 
   test('is awaited by a request that has gone to a former leader', () => {
-    const at = withRival('store-2', -1);
-    expect(formatCause(requestObstacle('client-1', 'store-2', regionOf(at, 1), at, () => null))).toBe(
+    const ctx = withRival('store-2', -1);
+    expect(formatCause(requestObstacle('client-1', 'store-2', regionOf(ctx, 1), ctx, () => null))).toBe(
       'former-leader store-2 1 (timeout)',
     );
   });
@@ -101,9 +101,9 @@ describe('the leadership of a Region', () => {
 
 test('a request needs the way to the leader and its work there, and gives another store up after a timeout', () => {
   const request = (store: string | null, ...script: TestScript) => {
-    const at = after(...script);
+    const ctx = after(...script);
     return formatCause(
-      requestObstacle('client-1', store, regionOf(at, 1), at, (leader) =>
+      requestObstacle('client-1', store, regionOf(ctx, 1), ctx, (leader) =>
         createObstacle(['cause.congested', leader], []),
       ),
     );
@@ -117,7 +117,7 @@ test('a request needs the way to the leader and its work there, and gives anothe
 });
 
 describe('a write at the leader', () => {
-  const writing = (at: CauseSearchContext) => formatCause(writeObstacle('store-1', regionOf(at, 1), at));
+  const writing = (ctx: CauseSearchContext) => formatCause(writeObstacle('store-1', regionOf(ctx, 1), ctx));
 
   test('needs the disks of a majority, and the storage worker', () => {
     expect(writing(after('stall-disk process=store-3'))).toBeNull();
@@ -149,8 +149,8 @@ describe('a write at the leader', () => {
 
 describe('applying', () => {
   const STALL = 'stall-lane process=store-3 lane=apply';
-  const applying = (waits: Partial<ReplicaWaits>, at: CauseSearchContext) =>
-    formatCause(applyObstacle('store-3', 1, waiting('store-3', waits, at)));
+  const applying = (waits: Partial<ReplicaWaits>, ctx: CauseSearchContext) =>
+    formatCause(applyObstacle('store-3', 1, waiting('store-3', waits, ctx)));
 
   test('is stopped by a stalled worker only if there is something to apply, but always delayed by a slow one', () => {
     expect(applying({ isApplying: true }, after(STALL))).toBe('worker-stalled store-3 apply (heal)');
@@ -167,15 +167,15 @@ describe('applying', () => {
   });
 
   test('holds back a replica that has missed a split, and with it the confirmation of the leader', () => {
-    const at = after(STALL, 'splitRegion region=1 key=g', S / 2, 'kill process=store-2');
+    const ctx = after(STALL, 'splitRegion region=1 key=g', S / 2, 'kill process=store-2');
     const outdated = [
-      staleEpochObstacle('store-3', 1, at),
-      staleEpochObstacle('store-1', 1, at),
-      staleEpochObstacle(null, 1, at),
+      staleEpochObstacle('store-3', 1, ctx),
+      staleEpochObstacle('store-1', 1, ctx),
+      staleEpochObstacle(null, 1, ctx),
     ];
     expect(outdated.map(formatCause)).toEqual(['worker-stalled store-3 apply (heal)', null, null]);
-    expect(staleEpochObstacle('store-3', 2, waiting('store-3', { isApplying: true }, at))).toBeNull();
-    expect(formatCause(checkLeaderObstacle('store-1', regionOf(at, 1), at))).toBe(
+    expect(staleEpochObstacle('store-3', 2, waiting('store-3', { isApplying: true }, ctx))).toBeNull();
+    expect(formatCause(checkLeaderObstacle('store-1', regionOf(ctx, 1), ctx))).toBe(
       'majority 1 > several worker-stalled store-3 apply down store-2 (restart)',
     );
   });
@@ -183,8 +183,8 @@ describe('applying', () => {
 
 test('a leader needs the check-leader worker of a follower, and not its own', () => {
   const confirming = (store: string) => {
-    const at = after('kill process=store-3', `stall-lane process=${store} lane=check-leader`);
-    return checkLeaderObstacle('store-1', regionOf(at, 1), at)?.who;
+    const ctx = after('kill process=store-3', `stall-lane process=${store} lane=check-leader`);
+    return checkLeaderObstacle('store-1', regionOf(ctx, 1), ctx)?.who;
   };
   expect([confirming('store-1'), confirming('store-2')]).toEqual([undefined, ['store-2', 'store-3']]);
 });

@@ -21,15 +21,17 @@ import { pdRequestObstacle } from './pd.ts';
 import type { CauseSearchContext } from './search-context.ts';
 
 /** Returns a Region's leader, or else why it has none. */
-export function regionLeadership(region: Region, at: CauseSearchContext): RaftLeadership {
-  return at.once(`region ${region.id}`, () => {
-    const leadership = leadershipOf(groupOf(region, at), at);
-    const { leader, heirs, lost } = leadership;
+export function regionLeadership(region: Region, ctx: CauseSearchContext): RaftLeadership {
+  return ctx.once(`region ${region.id}`, () => {
+    const leadership = leadershipOf(groupOf(region, ctx), ctx);
+    const { leader, candidates, lost } = leadership;
     const { id } = region;
     if (leader !== null) return leadership;
-    if (heirs.length === 0) return { ...leadership, lost: prependCauseLink(['via.majority', id], lost) };
-    const timers = heirs.flatMap((heir) => whatReplicaWaitsFor(heir, id, at)?.electionLeftUs ?? []);
-    const endsAt = timers.length === 0 ? null : at.world.now + Math.min(...timers);
+    if (candidates.length === 0) return { ...leadership, lost: prependCauseLink(['via.majority', id], lost) };
+    const timers = candidates.flatMap(
+      (candidate) => whatReplicaWaitsFor(candidate, id, ctx)?.electionLeftUs ?? [],
+    );
+    const endsAt = timers.length === 0 ? null : ctx.world.now + Math.min(...timers);
     const election = createObstacle(['cause.no-leader', id], [], { end: 'election', endsAt });
     return {
       ...leadership,
@@ -49,24 +51,24 @@ export function requestObstacle(
   asker: ProcessId,
   store: ProcessId | null,
   region: Region,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
   atLeader: (leader: ProcessId) => MaybeObstacle,
 ): MaybeObstacle {
-  const leadership = regionLeadership(region, at);
+  const leadership = regionLeadership(region, ctx);
   const { leader, lost } = leadership;
-  const way = pathToLeaderObstacle(asker, leadership, at);
+  const way = pathToLeaderObstacle(asker, leadership, ctx);
   if (leader === null) return worstObstacle(lost, way);
   const found = worstObstacle(way, atLeader(leader));
   if (store === null || store === leader) return found;
   const astray = withExpectedRecovery(
     'timeout',
     worstObstacle(
-      roundTripObstacle(asker, store, at),
-      roundTripObstacle(store, leader, at),
-      applyObstacle(store, region.id, at),
+      roundTripObstacle(asker, store, ctx),
+      roundTripObstacle(store, leader, ctx),
+      applyObstacle(store, region.id, ctx),
     ),
   );
-  const isDeposed = storeActor(at.world.process(store)).replica(region.id)?.isLeader === true;
+  const isDeposed = storeActor(ctx.world.process(store)).replica(region.id)?.isLeader === true;
   return worstObstacle(
     found,
     astray,
@@ -75,28 +77,28 @@ export function requestObstacle(
 }
 
 /** Returns what keeps a leader from timestamping, committing and applying a write. */
-export function writeObstacle(leader: ProcessId, region: Region, at: CauseSearchContext): MaybeObstacle {
+export function writeObstacle(leader: ProcessId, region: Region, ctx: CauseSearchContext): MaybeObstacle {
   const { id } = region;
-  const waits = whatReplicaWaitsFor(leader, id, at);
+  const waits = whatReplicaWaitsFor(leader, id, ctx);
   return worstObstacle(
     prependCauseLink(
       ['via.majority', id],
-      quorumObstacle(groupOf(region, at), leader, at, (voter) => diskObstacle(voter, at)),
+      quorumObstacle(groupOf(region, ctx), leader, ctx, (voter) => diskObstacle(voter, ctx)),
     ),
-    workerObstacle(leader, STORAGE_LANE, id, at),
-    markIfEvictionWillUnblock(applyObstacle(leader, id, at), at),
-    waits?.lacksTimestamps === true ? pdRequestObstacle(leader, waits.pd, at) : null,
-    mergeObstacle(leader, id, at),
+    workerObstacle(leader, STORAGE_LANE, id, ctx),
+    markIfEvictionWillUnblock(applyObstacle(leader, id, ctx), ctx),
+    waits?.lacksTimestamps === true ? pdRequestObstacle(leader, waits.pd, ctx) : null,
+    mergeObstacle(leader, id, ctx),
   );
 }
 
-export function applyObstacle(store: ProcessId, region: RegionId, at: CauseSearchContext): MaybeObstacle {
-  const waits = whatReplicaWaitsFor(store, region, at);
-  const worker = workerObstacle(store, 'apply', region, at);
+export function applyObstacle(store: ProcessId, region: RegionId, ctx: CauseSearchContext): MaybeObstacle {
+  const waits = whatReplicaWaitsFor(store, region, ctx);
+  const worker = workerObstacle(store, 'apply', region, ctx);
   if (waits?.isApplying !== true) return blocksAllProgress(worker) ? null : worker;
-  const isAtWork = at.world.process(store).lanes.get('apply')?.busy === true;
+  const isAtWork = ctx.world.process(store).lanes.get('apply')?.busy === true;
   return (
-    worstObstacle(worker, waits.waitsForDisk ? diskObstacle(store, at) : null) ??
+    worstObstacle(worker, waits.waitsForDisk ? diskObstacle(store, ctx) : null) ??
     (isAtWork ? routineWorkObstacle(['cause.applying', store, region], [store]) : null)
   );
 }
@@ -105,25 +107,25 @@ export function applyObstacle(store: ProcessId, region: RegionId, at: CauseSearc
 export function staleEpochObstacle(
   store: ProcessId | null,
   id: RegionId,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
 ): MaybeObstacle {
   if (store === null) return null;
-  const process = at.world.process(store);
+  const process = ctx.world.process(store);
   const own = storeActor(process).replica(id)?.region;
-  const newest = at.regions(process.cluster).byId(id)?.region;
+  const newest = ctx.regions(process.cluster).byId(id)?.region;
   return own === undefined || (newest !== undefined && sameEpoch(own.epoch, newest.epoch))
     ? null
-    : applyObstacle(store, id, at);
+    : applyObstacle(store, id, ctx);
 }
 
 /** Returns what delays a Region's merge, which proceeds only while both Regions apply their logs. */
-export function mergeObstacle(store: ProcessId, region: RegionId, at: CauseSearchContext): MaybeObstacle {
-  const otherId = whatReplicaWaitsFor(store, region, at)?.mergesWith ?? 0;
+export function mergeObstacle(store: ProcessId, region: RegionId, ctx: CauseSearchContext): MaybeObstacle {
+  const otherId = whatReplicaWaitsFor(store, region, ctx)?.mergesWith ?? 0;
   if (otherId === 0) return null;
-  const other = at.regions(at.world.process(store).cluster).byId(otherId)?.region;
+  const other = ctx.regions(ctx.world.process(store).cluster).byId(otherId)?.region;
   return worstObstacle(
-    other === undefined ? null : regionLeadership(other, at).lost,
-    applyObstacle(store, otherId, at),
+    other === undefined ? null : regionLeadership(other, ctx).lost,
+    applyObstacle(store, otherId, ctx),
     createObstacle(['cause.merging', region], []),
   );
 }
@@ -132,15 +134,18 @@ export function mergeObstacle(store: ProcessId, region: RegionId, at: CauseSearc
 export function checkLeaderObstacle(
   leader: ProcessId,
   region: Region,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
 ): MaybeObstacle {
   const worker = (voter: ProcessId) =>
     voter === leader
       ? null
-      : worstObstacle(workerObstacle(voter, 'check-leader', 0, at), staleEpochObstacle(voter, region.id, at));
+      : worstObstacle(
+          workerObstacle(voter, 'check-leader', 0, ctx),
+          staleEpochObstacle(voter, region.id, ctx),
+        );
   return (
-    staleEpochObstacle(leader, region.id, at) ??
-    prependCauseLink(['via.majority', region.id], quorumObstacle(groupOf(region, at), leader, at, worker))
+    staleEpochObstacle(leader, region.id, ctx) ??
+    prependCauseLink(['via.majority', region.id], quorumObstacle(groupOf(region, ctx), leader, ctx, worker))
   );
 }
 
@@ -156,15 +161,15 @@ export function whatReplicaWaitsFor(
  * Marks an obstacle as one that PD will end by evicting leaders. That applies if the obstacle is on an upstream store with a stalled disk,
  * and PD has the evict-slow-store scheduler.
  */
-export function markIfEvictionWillUnblock(found: MaybeObstacle, at: CauseSearchContext): MaybeObstacle {
+export function markIfEvictionWillUnblock(found: MaybeObstacle, ctx: CauseSearchContext): MaybeObstacle {
   const [store = ''] = found?.who ?? [];
   if (
     found === null ||
-    at.world.process(store).cluster !== 'upstream' ||
-    !blocksAllProgress(diskObstacle(store, at))
+    ctx.world.process(store).cluster !== 'upstream' ||
+    !blocksAllProgress(diskObstacle(store, ctx))
   )
     return found;
-  const { schedulers } = pdOf(at.world).saved.schedule ?? at.run.scenario.config.pd;
+  const { schedulers } = pdOf(ctx.world).saved.schedule ?? ctx.run.scenario.config.pd;
   return schedulers.includes('evict-slow-store') ? withExpectedRecovery('eviction', found) : found;
 }
 

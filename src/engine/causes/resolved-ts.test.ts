@@ -23,30 +23,30 @@ const after = scriptRunnerFor(tinyScenario());
 type Waits = Partial<NonNullable<ReturnType<ReturnType<typeof storeActor>['resolverWaits']>>>;
 
 /** Makes the resolver of store 1 report these waits. */
-function waiting(waits: Waits, at = after()): CauseSearchContext {
-  overrideMethodResult(storeActor(at.world.process('store-1')), 'resolverWaits', waits);
-  return at;
+function waiting(waits: Waits, ctx = after()): CauseSearchContext {
+  overrideMethodResult(storeActor(ctx.world.process('store-1')), 'resolverWaits', waits);
+  return ctx;
 }
 
 describe('the range of Region 1 at capture-a', () => {
   function rangeOf(
     changes: Partial<RangeAwaitingResolvedTs['subscription']>,
-    at: CauseSearchContext,
+    ctx: CauseSearchContext,
   ): RangeAwaitingResolvedTs {
     const { range, subscription } = must(
-      captureActor(at.world.process('capture-a')).waits('cf').spans[0]?.ranges[0],
+      captureActor(ctx.world.process('capture-a')).waits('cf').spans[0]?.ranges[0],
       'range',
     );
     return { range, subscription: changes && { ...must(subscription, 'subscription'), ...changes } };
   }
-  const causeOf = (changes: Parameters<typeof rangeOf>[0], isAwaited: boolean, at = after()) =>
-    formatCause(subscribedRangesObstacle('capture-a', 'pd-1', [rangeOf(changes, at)], isAwaited, at));
+  const causeOf = (changes: Parameters<typeof rangeOf>[0], isAwaited: boolean, ctx = after()) =>
+    formatCause(subscribedRangesObstacle('capture-a', 'pd-1', [rangeOf(changes, ctx)], isAwaited, ctx));
 
   test('is late by the age of its resolved ts, and without one by the age of its subscription', () => {
-    const at = after();
-    const lateAt = NOW - spanLagLimitUs(at.run.scenario);
+    const ctx = after();
+    const lateAt = NOW - spanLagLimitUs(ctx.run.scenario);
     const isLate = (changes: Parameters<typeof rangeOf>[0]) =>
-      isSubscriptionLagging(rangeOf(changes, at), at);
+      isSubscriptionLagging(rangeOf(changes, ctx), ctx);
     expect([-100, 100].map((ms) => isLate({ resolved: composeTs(lateAt / MS + ms, 0) }))).toEqual([
       true,
       false,
@@ -85,7 +85,8 @@ describe('the range of Region 1 at capture-a', () => {
 });
 
 describe('a round of the leader', () => {
-  const round = (at: CauseSearchContext) => formatCause(resolvedTsObstacle('store-1', regionOf(at, 1), at));
+  const round = (ctx: CauseSearchContext) =>
+    formatCause(resolvedTsObstacle('store-1', regionOf(ctx, 1), ctx));
   const NEXT = 'next-round store-1 (step)';
 
   test('needs PD and its clock, and waits for a silent store until a timeout', () => {
@@ -98,8 +99,8 @@ describe('a round of the leader', () => {
   });
 
   test('waits for a write in flight that is older than distance explains, also in another Region', () => {
-    const behind = (ms: number, region: number, at = after()) =>
-      round(waiting({ write: { key: 'k', region, sinceUs: at.world.now - ms * MS } } as Waits, at));
+    const behind = (ms: number, region: number, ctx = after()) =>
+      round(waiting({ write: { key: 'k', region, sinceUs: ctx.world.now - ms * MS } } as Waits, ctx));
     expect([behind(50, 1), behind(51, 1)]).toEqual([NEXT, `lock k 1 1 ${NOW - 51 * MS} > unknown (unknown)`]);
     expect(behind(51, 2, after('kill process=store-2'))).toMatch(/^lock k 2 .* > leader 2 > down store-2/);
     expect(behind(51, 1, after('stall-disk process=store-2', 'stall-disk process=store-3'))).toMatch(
@@ -114,9 +115,9 @@ describe('a round of the leader', () => {
         primary: encodeRawKey('k'),
         startTs: composeTs(NOW / MS - ms, 0),
       };
-      const at = waiting({ lock: { ...lock, sinceUs: NOW - ms * MS } });
-      Object.assign(storeActor(at.world.process('store-1')), { ledLock: () => ({ region: 1, lock }) });
-      return resolvedTsObstacle('store-1', regionOf(at, 1), at)?.says[0];
+      const ctx = waiting({ lock: { ...lock, sinceUs: NOW - ms * MS } });
+      Object.assign(storeActor(ctx.world.process('store-1')), { ledLock: () => ({ region: 1, lock }) });
+      return resolvedTsObstacle('store-1', regionOf(ctx, 1), ctx)?.says[0];
     };
     expect([behind(10), behind(200)]).toEqual(['cause.next-round', 'cause.lock-abandoned']);
   });

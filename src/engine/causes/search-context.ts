@@ -18,7 +18,7 @@ export class CauseSearchContext {
   constructor(readonly run: Run) {
     this.world = run.world;
     this.isDisturbed =
-      run.conductor.faults.length > 0 || [...run.world.allProcesses()].some(({ health }) => health !== 'up');
+      run.schedule.faults.length > 0 || [...run.world.allProcesses()].some(({ health }) => health !== 'up');
   }
 
   /** Returns a cluster's Regions according to the replicas with the newest epochs, whatever PD has heard. */

@@ -9,12 +9,12 @@ import type { CauseSearchContext } from './search-context.ts';
 import { viewObstacle } from './view.ts';
 
 /** Returns what blocks the SQL statement that a front end runs, and so those queued behind it: the storage, the meta node or a view. */
-export function statementObstacle(process: ProcessId, at: CauseSearchContext): MaybeObstacle {
-  const { scenario, watch } = at.run;
-  const cluster = streamingClustersOf(scenario, at.world).find(
+export function statementObstacle(process: ProcessId, ctx: CauseSearchContext): MaybeObstacle {
+  const { scenario, watch } = ctx.run;
+  const cluster = streamingClustersOf(scenario, ctx.world).find(
     ({ spec }) => frontendProcessOf(spec.id) === process,
   );
-  const stopped = processObstacle(process, at);
+  const stopped = processObstacle(process, ctx);
   const running = cluster?.frontend.running ?? null;
   if (stopped !== null || cluster === undefined || running === null) return stopped;
   const { id } = cluster.spec;
@@ -22,14 +22,14 @@ export function statementObstacle(process: ProcessId, at: CauseSearchContext): M
     routineWorkObstacle(['cause.in-transit', process, server], [process, server]);
   if (running.query !== null)
     return worstObstacle(
-      roundTripObstacle(process, storageProcessOf(id), at),
+      roundTripObstacle(process, storageProcessOf(id), ctx),
       inTransit(storageProcessOf(id)),
     );
   const awaited = cluster.frontend.awaitedViews().map((name) => `${id}/${name}`);
-  const views = viewPositions(scenario, at.world, watch.sinks).filter(({ path }) => awaited.includes(path));
+  const views = viewPositions(scenario, ctx.world, watch.sinks).filter(({ path }) => awaited.includes(path));
   return worstObstacle(
-    serverObstacle(process, metaProcessOf(id), at),
-    ...views.map((view) => viewObstacle(view, at)),
+    serverObstacle(process, metaProcessOf(id), ctx),
+    ...views.map((view) => viewObstacle(view, ctx)),
     views.length > 0
       ? routineWorkObstacle(['cause.view-checkpoint'], [metaProcessOf(id)])
       : inTransit(metaProcessOf(id)),

@@ -74,7 +74,7 @@ export function scriptRunnerFor(
     const run = settled.clone();
     run.scenario = { ...scenario, commands: [...scenario.commands, ...commands] };
     run.advance(at, Infinity);
-    assert(run.conductor.refusals.length === 0, `refused: ${JSON.stringify(run.conductor.refusals)}`);
+    assert(run.schedule.refusals.length === 0, `refused: ${JSON.stringify(run.schedule.refusals)}`);
     return new CauseSearchContext(run);
   };
 }
@@ -87,8 +87,8 @@ export function engineCoreAdvancedTo(scenario: ScenarioDoc, until: number): Engi
   return built.value;
 }
 
-export function regionOf(at: CauseSearchContext, id: RegionId): Region {
-  return must(at.regions('upstream').byId(id), `Region ${id}`).region;
+export function regionOf(ctx: CauseSearchContext, id: RegionId): Region {
+  return must(ctx.regions('upstream').byId(id), `Region ${id}`).region;
 }
 
 /** Stubs a method of one object so that some fields of its result are overridden, such as the list of what a server awaits. */

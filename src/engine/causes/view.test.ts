@@ -31,15 +31,15 @@ function viewHeldBy(last: ViewHoldReason | null, more: Partial<ViewPosition> = {
 }
 
 test('a view that is on time has no cause, and a late one has waited for its age, or for its restart', () => {
-  const at = after();
-  expect(viewLagCause(viewHeldBy(null), at)).toBeNull();
-  expect(viewLagCause(viewHeldBy(['late.next']), at)).toMatchObject({
+  const ctx = after();
+  expect(viewLagCause(viewHeldBy(null), ctx)).toBeNull();
+  expect(viewLagCause(viewHeldBy(['late.next']), ctx)).toMatchObject({
     chain: [['late.next']],
     says: ['cause.view-checkpoint'],
     sinceMs: 700,
   });
-  expect(viewLagCause(viewHeldBy(['late.next'], { ageUs: null }), at)?.sinceMs).toBe(0);
-  expect(viewLagCause(viewHeldBy(['late.restart', 'actor', 'v', 100 * MS]), at)?.sinceMs).toBe(900);
+  expect(viewLagCause(viewHeldBy(['late.next'], { ageUs: null }), ctx)?.sinceMs).toBe(0);
+  expect(viewLagCause(viewHeldBy(['late.restart', 'actor', 'v', 100 * MS]), ctx)?.sinceMs).toBe(900);
 });
 
 test('a node that meta does not hear is dropped after a timeout, if meta runs and reaches another', () => {
@@ -63,10 +63,10 @@ test('a node that meta does not hear is dropped after a timeout, if meta runs an
 });
 
 test('a view that waits for its changefeed has that one’s cause', () => {
-  const at = after('kill process=capture-a');
-  expect(formatCause(viewLagCause(viewHeldBy(['late.feed', 'cf', 9]), at))).toBe(
+  const ctx = after('kill process=capture-a');
+  expect(formatCause(viewLagCause(viewHeldBy(['late.feed', 'cf', 9]), ctx))).toBe(
     'late.feed cf 9 > changefeed cf > owner > down capture-a (lease)',
   );
-  at.run.conductor.lost = true;
-  expect(viewLagCause(viewHeldBy(['late.feed', 'cf', 9]), at)?.says).toEqual(['cause.disaster']);
+  ctx.run.schedule.lost = true;
+  expect(viewLagCause(viewHeldBy(['late.feed', 'cf', 9]), ctx)?.says).toEqual(['cause.disaster']);
 });

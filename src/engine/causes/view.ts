@@ -24,20 +24,20 @@ import type { CauseSearchContext } from './search-context.ts';
  * Returns why a materialized view is late; null if it is not. `engine/streaming/` follows the barriers from view to view, and this function
  * continues from the last link of that chain.
  */
-export function viewLagCause(view: ViewPosition, at: CauseSearchContext): Cause | null {
+export function viewLagCause(view: ViewPosition, ctx: CauseSearchContext): Cause | null {
   const chain = view.heldBy();
   const last = chain.at(-1);
   if (last === undefined) return null;
-  const found = untilMoved(ofLastLink(last, view, at), view, at);
+  const found = untilMoved(ofLastLink(last, view, ctx), view, ctx);
   const links = last[0] === 'late.down' || last[0] === 'late.paused' ? chain.slice(0, -1) : chain;
-  const definedAt = at.run.watch.positions.viewsDefinedAt.get(view.path) ?? 0;
-  const cause = causeOfObstacle(found, view.ageUs === null ? definedAt : at.world.now - view.ageUs);
+  const definedAt = ctx.run.watch.positions.viewsDefinedAt.get(view.path) ?? 0;
+  const cause = causeOfObstacle(found, view.ageUs === null ? definedAt : ctx.world.now - view.ageUs);
   return { ...cause, chain: [...links, ...cause.chain] };
 }
 
 /** Returns what delays a materialized view's next commit, even if the view is not late yet. */
-export function viewObstacle(view: ViewPosition, at: CauseSearchContext): MaybeObstacle {
-  return untilMoved(ofLastLink(view.heldBy().at(-1) ?? ['late.next'], view, at), view, at);
+export function viewObstacle(view: ViewPosition, ctx: CauseSearchContext): MaybeObstacle {
+  return untilMoved(ofLastLink(view.heldBy().at(-1) ?? ['late.next'], view, ctx), view, ctx);
 }
 
 /**
@@ -47,21 +47,23 @@ export function viewObstacle(view: ViewPosition, at: CauseSearchContext): MaybeO
 function untilMoved(
   found: MaybeObstacle,
   { servers: { meta }, nodes, expiries }: ViewPosition,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
 ): MaybeObstacle {
   const silent = found?.who.find(
-    (id) => nodes.includes(id) && blocksAllProgress(processObstacle(id, at) ?? linkObstacle(id, meta, at)),
+    (id) => nodes.includes(id) && blocksAllProgress(processObstacle(id, ctx) ?? linkObstacle(id, meta, ctx)),
   );
   if (
     found === null ||
     silent === undefined ||
     !waitNeedsUserAction(found) ||
-    processObstacle(meta, at) !== null
+    processObstacle(meta, ctx) !== null
   )
     return found;
   const members = expiries();
-  const hasHeir = [...members.keys()].some((node) => !blocksAllProgress(roundTripObstacle(meta, node, at)));
-  return hasHeir ? withExpectedRecovery('timeout', found, members.get(silent) ?? null) : found;
+  const hasCandidate = [...members.keys()].some(
+    (node) => !blocksAllProgress(roundTripObstacle(meta, node, ctx)),
+  );
+  return hasCandidate ? withExpectedRecovery('timeout', found, members.get(silent) ?? null) : found;
 }
 
 /** The cause for a view that will get no more data until an operator changes the view or its changefeed. */
@@ -69,37 +71,37 @@ export function stoppedViewCause(reason: DeliveryReason, since: SimTime): Cause 
   return causeOfObstacle(createObstacle(['cause.view-stopped', reason], [], { end: 'change' }), since);
 }
 
-function ofLastLink(last: ViewHoldReason, view: ViewPosition, at: CauseSearchContext): MaybeObstacle {
+function ofLastLink(last: ViewHoldReason, view: ViewPosition, ctx: CauseSearchContext): MaybeObstacle {
   const { meta, storage } = view.servers;
-  const orPath = (found: MaybeObstacle) => worstObstacle(ofPath(view, at), found);
+  const orPath = (found: MaybeObstacle) => worstObstacle(ofPath(view, ctx), found);
   switch (last[0]) {
     case 'late.down':
     case 'late.paused':
-      return processObstacle(last[1], at);
+      return processObstacle(last[1], ctx);
     case 'late.storage':
       return worstObstacle(
-        serverObstacle(last[1], storage, at),
+        serverObstacle(last[1], storage, ctx),
         orPath(routineWorkObstacle(['cause.view-checkpoint'], [storage])),
       );
     case 'late.commit':
-      return worstObstacle(diskObstacle(meta, at), routineWorkObstacle(['cause.view-checkpoint'], [meta]));
+      return worstObstacle(diskObstacle(meta, ctx), routineWorkObstacle(['cause.view-checkpoint'], [meta]));
     case 'late.commit-backlog':
       return worstObstacle(
-        diskObstacle(meta, at),
+        diskObstacle(meta, ctx),
         createObstacle(['cause.commits-slow', meta], [meta], { end: 'change' }),
       );
     case 'late.network':
-      return orPath(roundTripObstacle(meta, last[1], at));
+      return orPath(roundTripObstacle(meta, last[1], ctx));
     case 'late.busy':
       return createObstacle(['cause.view-slow', last[1], last[2]], [last[2]]);
     case 'late.restart':
       return orPath(
         createObstacle(['cause.view-restarting', last[1], last[2]], [meta], {
-          since: at.world.now - last[3],
+          since: ctx.world.now - last[3],
         }),
       );
     case 'late.feed':
-      return worstObstacle(routineWorkObstacle(['cause.view-checkpoint'], [meta]), ofSource(view, at));
+      return worstObstacle(routineWorkObstacle(['cause.view-checkpoint'], [meta]), ofSource(view, ctx));
     case 'late.next':
       return orPath(routineWorkObstacle(['cause.view-checkpoint'], [meta]));
     case 'late.never':
@@ -119,27 +121,27 @@ function ofLastLink(last: ViewHoldReason, view: ViewPosition, at: CauseSearchCon
  */
 function ofPath(
   { servers: { meta, frontend, storage }, channels }: ViewPosition,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
 ): MaybeObstacle {
   const links = channels().flatMap(([from, to]) => [
-    roundTripObstacle(meta, to, at),
-    roundTripObstacle(to, from, at),
-    serverObstacle(to, storage, at),
+    roundTripObstacle(meta, to, ctx),
+    roundTripObstacle(to, from, ctx),
+    serverObstacle(to, storage, ctx),
   ]);
-  return worstObstacle(...links, diskObstacle(meta, at), roundTripObstacle(meta, frontend, at));
+  return worstObstacle(...links, diskObstacle(meta, ctx), roundTripObstacle(meta, frontend, ctx));
 }
 
 /** Returns what delays a view's watermarks, which go from the changefeed's owner through the broker to the nodes that read the topic. */
-function ofSource(view: ViewPosition, at: CauseSearchContext): MaybeObstacle {
+function ofSource(view: ViewPosition, ctx: CauseSearchContext): MaybeObstacle {
   const {
     changefeed,
     servers: { broker },
   } = view;
-  if (at.run.conductor.lost) return createObstacle(['cause.disaster'], [], { end: 'recovery' });
-  const { owner } = findCdcOwnerOrObstacle(changefeed, at);
+  if (ctx.run.schedule.lost) return createObstacle(['cause.disaster'], [], { end: 'recovery' });
+  const { owner } = findCdcOwnerOrObstacle(changefeed, ctx);
   const sending = worstObstacle(
-    changefeedObstacle(changefeed, at),
-    owner === null ? null : serverObstacle(owner, broker, at),
+    changefeedObstacle(changefeed, ctx),
+    owner === null ? null : serverObstacle(owner, broker, ctx),
   );
-  return worstObstacle(prependCauseLink(['via.changefeed', changefeed], sending), ofPath(view, at));
+  return worstObstacle(prependCauseLink(['via.changefeed', changefeed], sending), ofPath(view, ctx));
 }

@@ -38,7 +38,7 @@ const MISSING_MAX = 200;
  *             └─ copy ──▶ disaster ──▶ recover, as soon as nobody else writes ──▶ first commit      a trial recovery
  */
 export class DisasterDrill {
-  private readonly prospects: DisasterForecast[] = [];
+  private readonly forecasts: DisasterForecast[] = [];
   private readonly watermarks: LossEstimator;
   private readonly copies: Judged[];
   /** The copy of the run from which the last trial recovery began. The next trial usually tries another recovery method at the same moment. */
@@ -99,11 +99,11 @@ export class DisasterDrill {
       const { now } = run.world;
       const next = now - (now % SAMPLE_INTERVAL_US) + SAMPLE_INTERVAL_US;
       run.advance(Math.min(this.untilUs, next, now < this.ownAt ? this.ownAt : Infinity), Infinity);
-      this.prospects.push(this.watermarks.at(run.world.now, analysis.losses));
+      this.forecasts.push(this.watermarks.at(run.world.now, analysis.losses));
       if (run.world.now >= (this.copies.length * this.untilUs) / COPIES) this.copies.push(copyOf(this.calm));
       yield;
     }
-    return this.prospects;
+    return this.forecasts;
   }
 
   *rehearse(at: SimTime, way: DrillRecoveryMethod, mode?: UndoMode): YieldingWork<DrillResult> {
@@ -170,10 +170,10 @@ function isCalm(command: ScenarioCommand): boolean {
 }
 
 function judged(run: Run, analysis: RunAnalysis): Judged {
-  run.witness = {
+  run.checker = {
     observe: (record, complete) => analysis.observe(record, complete).map(violationEvent),
     sample: () => {},
-    standing: () => {
+    checkResults: () => {
       throw new AssertionError('nobody draws a drill');
     },
   };
@@ -186,12 +186,12 @@ function copyOf({ run, analysis }: Judged): Judged {
 
 /** Performs `action` as a command at the current time, so that the copy's commands can replay it. Returns the refusal, or null. */
 function act(run: Run, action: Action): RefusalStatement | null {
-  const { scenario, world, conductor } = run;
-  const reason = whyActionIsImpossible(action, conductor.situation(scenario, world));
+  const { scenario, world, schedule } = run;
+  const reason = whyActionIsImpossible(action, schedule.situation(scenario, world));
   if (reason !== null) return reason;
   run.scenario = {
     ...scenario,
-    commands: scenario.commands.toSpliced(conductor.executed, 0, { at: world.now, ...action }),
+    commands: scenario.commands.toSpliced(schedule.executed, 0, { at: world.now, ...action }),
   };
   run.advance(world.now, Infinity);
   return null;

@@ -16,7 +16,7 @@ describe('a put of the key k at 10 µs', () => {
 
   /** Returns the followed write after `events`, which happen a microsecond apart, starting at `from`. */
   function followed(events: readonly PartialEvent[], changefeeds = ['cf'], from = 10) {
-    const run = { world: { now: 99 }, conductor: { askedAt: new Map(changefeeds.map((id) => [id, 0])) } };
+    const run = { world: { now: 99 }, schedule: { askedAt: new Map(changefeeds.map((id) => [id, 0])) } };
     const watcher = new UserWriteTracker(stub<Run>(run), { at: 10, op: 'put', key: 'k' });
     for (const [i, event] of events.entries()) watcher.note(fakeTraceRecord(from + i, event));
     return watcher.followed;

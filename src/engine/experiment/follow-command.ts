@@ -38,7 +38,7 @@ export class UserWriteTracker {
     const attempt = this.attempts.at(-1);
     attempt?.note(record);
     const { answeredAt = null, checkpointedAt = null } = attempt?.found ?? {};
-    const isDone = answeredAt !== null && (checkpointedAt !== null || this.run.conductor.askedAt.size === 0);
+    const isDone = answeredAt !== null && (checkpointedAt !== null || this.run.schedule.askedAt.size === 0);
     if (isDone || this.failedAt !== null) this.endedAt = record.at;
   }
 

@@ -32,7 +32,7 @@ export class NextWriteLookahead {
     return (
       (this.steps?.found.checkpointedAt ?? null) !== null ||
       this.branch.advance(
-        this.from + FOLLOWED_ELECTIONS * this.branch.run.watch.patience.electionUs,
+        this.from + FOLLOWED_ELECTIONS * this.branch.run.watch.thresholds.electionUs,
         itemsMax,
       )
     );

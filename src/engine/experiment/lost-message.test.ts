@@ -36,7 +36,7 @@ test('of a batch it watches a vote, else an append with entries, else the first 
     LostMessageWatcher.of(
       5,
       worldWith(fakeRaftBatch(5, THERE, ...messages.map((each) => [2, each] as const))),
-    )?.fate.label;
+    )?.outcome.label;
   const broadcast = raftMessageOf('MsgBroadcast', { entries: [{}] });
   expect(labelOf(HEARTBEAT, append(1), VOTE, GRANT)).toBe(labelOf(VOTE));
   expect(labelOf(HEARTBEAT, append(1), broadcast)).toBe('append');
@@ -49,8 +49,8 @@ test('of a batch it watches a vote, else an append with entries, else the first 
 
 test('a delayed message arrives, and only the first ending counts', () => {
   const itself = fakeRaftBatch(5, THERE, [2, HEARTBEAT]);
-  expect(watched(HEARTBEAT, [itself]).fate.end).toEqual({ how: 'arrived', at: 55, by: 'store-1' });
-  expect(watched(HEARTBEAT, [fakeRaftBatch(7, THERE, [2, HEARTBEAT]), itself]).fate.end?.how).toBe(
+  expect(watched(HEARTBEAT, [itself]).outcome.end).toEqual({ how: 'arrived', at: 55, by: 'store-1' });
+  expect(watched(HEARTBEAT, [fakeRaftBatch(7, THERE, [2, HEARTBEAT]), itself]).outcome.end?.how).toBe(
     'superseded',
   );
 });
@@ -79,13 +79,13 @@ test.each<[string, RaftMessage, string, RaftMessage, string | undefined]>([
   ['a heartbeat not by that of another sender', HEARTBEAT, OTHER, HEARTBEAT, undefined],
   ['a vote by no message', VOTE, THERE, VOTE, undefined],
 ])('a lost message is made up for: %s', (_, lost, way, later, how) => {
-  expect(watched(lost, [fakeRaftBatch(7, way, [2, later])]).fate.end?.how).toBe(how);
+  expect(watched(lost, [fakeRaftBatch(7, way, [2, later])]).outcome.end?.how).toBe(how);
 });
 
 test('earlier messages, and those of other Regions, make up for nothing', () => {
   expect(
     watched(HEARTBEAT, [fakeRaftBatch(4, THERE, [2, HEARTBEAT]), fakeRaftBatch(7, THERE, [4, HEARTBEAT])])
-      .fate.end,
+      .outcome.end,
   ).toBeNull();
 });
 
@@ -102,14 +102,14 @@ test('it notes when the receiver first rejects an append', () => {
     fakeRaftBatch(9, BACK, [2, rejection]),
     fakeRaftBatch(10, BACK, [2, rejection]),
   ];
-  expect(watched(append(8), later).fate.rejectedAt).toBe(95);
+  expect(watched(append(8), later).outcome.rejectedAt).toBe(95);
 });
 
 describe('after a lost vote', () => {
   const ELECTED = { kind: 'raft.role-changed', role: 'leader', region: 2 } as const;
   function endOnceElected(store: number, watcher: LostMessageWatcher) {
     watcher.onRecord(fakeTraceRecord(200, { ...ELECTED, store }));
-    return watcher.fate.end;
+    return watcher.outcome.end;
   }
 
   test('the candidate wins anyway, or another replica is elected', () => {
@@ -119,8 +119,8 @@ describe('after a lost vote', () => {
   });
 
   test('a candidate that leads already has won at once', () => {
-    expect(watched(GRANT, [], 'store-2').fate.end).toEqual({ how: 'won', at: 62, by: 'store-2' });
-    expect(watched(HEARTBEAT, [], 'store-1').fate.end).toBeNull();
+    expect(watched(GRANT, [], 'store-2').outcome.end).toEqual({ how: 'won', at: 62, by: 'store-2' });
+    expect(watched(HEARTBEAT, [], 'store-1').outcome.end).toBeNull();
   });
 
   test('it took another election only if the candidate has asked again since', () => {
@@ -138,6 +138,6 @@ describe('after a lost vote', () => {
     const watcher = watched(VOTE);
     watcher.onRecord(fakeTraceRecord(100, { ...ELECTED, store: 1, region: 4 }));
     watcher.onRecord(fakeTraceRecord(100, { ...ELECTED, store: 1, role: 'follower' }));
-    expect(watcher.fate.end).toBeNull();
+    expect(watcher.outcome.end).toBeNull();
   });
 });

@@ -14,7 +14,7 @@ type Ending = NonNullable<LostMessageRecovery['end']>['how'];
 
 /** Watches the Raft traffic after one message was dropped or delayed, until it arrives or later messages make up for it. */
 export class LostMessageWatcher {
-  fate: LostMessageRecovery;
+  outcome: LostMessageRecovery;
   /** True once the candidate has begun another round of its election. */
   private isRepeated = false;
 
@@ -37,7 +37,7 @@ export class LostMessageWatcher {
     private readonly item: RegionRaftMessage,
     world: World,
   ) {
-    this.fate = {
+    this.outcome = {
       at: world.now,
       label: raftLabel(item.message),
       from: flight.from,
@@ -60,17 +60,17 @@ export class LostMessageWatcher {
   onDelivered({ seq, from, to, sentAt, message: batch }: Delivery, at: SimTime): void {
     const { flight, item } = this;
     if (seq === flight.seq) this.end('arrived', at, from);
-    if (this.fate.end !== null || seq < flight.seq) return;
+    if (this.outcome.end !== null || seq < flight.seq) return;
     for (const { region, message } of raftBatchOf(batch)?.items ?? []) {
       if (region !== item.region) continue;
       if (
-        sentAt > this.fate.at &&
+        sentAt > this.outcome.at &&
         `${message.type}Resp`.startsWith(item.message.type) &&
         from === this.candidate
       )
         this.isRepeated = true;
       if (message.type === 'MsgAppResp' && message.reject && from === flight.to)
-        this.fate = { ...this.fate, rejectedAt: this.fate.rejectedAt ?? at };
+        this.outcome = { ...this.outcome, rejectedAt: this.outcome.rejectedAt ?? at };
       const how = to === flight.to ? replacing(item.message, message, from === flight.from) : null;
       if (how !== null) this.end(how, at, from);
     }
@@ -83,7 +83,7 @@ export class LostMessageWatcher {
   }
 
   private end(how: Ending, at: SimTime, by: ProcessId): void {
-    if (this.fate.end === null) this.fate = { ...this.fate, end: { how, at, by } };
+    if (this.outcome.end === null) this.outcome = { ...this.outcome, end: { how, at, by } };
   }
 }
 

@@ -76,7 +76,7 @@ export class WithAndWithoutRuns {
       ranges.length + this.tests.keys.length === 0 ? [] : journal.writes.between(this.from + 1, to);
     // Report a change in cross-zone traffic only under follower replication, whose purpose is to reduce it. Any action may shift that
     // traffic a little.
-    const isNews = ({ figure }: Effect) =>
+    const isNew = ({ figure }: Effect) =>
       figure !== 'crossZoneBytes' || this.with.run.scenario.config.replication.mode !== 'leader';
     const twins = matchWritesAcrossRuns(writesOf(this.with), writesOf(this.without), ranges, this.tests);
     const { waitsUs } = this.with.journal;
@@ -87,7 +87,7 @@ export class WithAndWithoutRuns {
     return {
       ...figures,
       ...twins,
-      differences: metricDifferencesOf(figures.without, ofLoad, waitsUs).filter(isNews),
+      differences: metricDifferencesOf(figures.without, ofLoad, waitsUs).filter(isNew),
     };
   }
 }

@@ -70,6 +70,6 @@ export class WriteStepTracker {
 }
 
 /** The run's first changefeed, which the cluster diagram shows by default. */
-export function firstChangefeedOf({ conductor }: Run): ChangefeedId | undefined {
-  return [...conductor.askedAt.keys()][0];
+export function firstChangefeedOf({ schedule }: Run): ChangefeedId | undefined {
+  return [...schedule.askedAt.keys()][0];
 }

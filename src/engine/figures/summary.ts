@@ -69,7 +69,7 @@ function observedIn(
   // Start counting 1 µs after YCSB's load phase, whose last answer may come at the very time at which the measured operations begin.
   const countedFrom = Math.max(from, load !== null && load.endedAt < to ? load.endedAt + 1 : beganAt);
   const answered = answers.between(countedFrom, to);
-  const recovery = run.witness?.standing(run).recovery ?? null;
+  const recovery = run.checker?.checkResults(run).recovery ?? null;
   const isPrepared = run.scenario.cluster.changefeeds.some(hasSyncpointsOrRedo);
   return {
     operations: {

@@ -25,10 +25,10 @@ export function simulateTradeOffPoint(scenario: ScenarioDoc): PointResults {
 function play(run: Run): PointResults {
   const witness = new AnalysisHistory(run.scenario, true);
   const meter = attachMeter(new RunMeter(run), run);
-  run.witness = witness;
+  run.checker = witness;
   run.advance(run.scenario.untilUs, Infinity);
 
-  const { outcome } = outcomeOf(run, witness.standing(run));
+  const { outcome } = outcomeOf(run, witness.checkResults(run));
   const { figures, streams } = summarizeTimeRange(
     { run, meter, analysis: witness.analysis },
     0,
@@ -36,7 +36,7 @@ function play(run: Run): PointResults {
   );
   const tooShort = whyTooShort(run, meter, witness, outcome);
   return (streams.length > 0 ? streams : [{ figures }]).map((each) => ({
-    ...tradeOffPointOf(outcome, run.conductor.refusals, each.figures, tooShort),
+    ...tradeOffPointOf(outcome, run.schedule.refusals, each.figures, tooShort),
     fingerprint: run.world.fingerprint.hex(),
   }));
 }

@@ -81,7 +81,7 @@ class Choice {
   private readonly partsBySeq = new Map<number, readonly MessagePart[]>();
   private readonly all: readonly MessagePart[];
   /** The messages that name the command's Regions, spans or key, except periodic messages and Region heartbeats. */
-  private readonly news: readonly MessagePart[];
+  private readonly relevant: readonly MessagePart[];
   private readonly chosen = new Set<MessagePart>();
   private readonly visited = new Set<number>();
 
@@ -99,7 +99,7 @@ class Choice {
       else siblings.push(item);
     }
     this.all = items.flatMap((item) => this.partsIn(item));
-    this.news = this.all.filter(
+    this.relevant = this.all.filter(
       (part) => part.names === 'subject' && !part.isRoutine && part.kind !== 'pd.region-heartbeat',
     );
   }
@@ -146,7 +146,7 @@ class Choice {
    */
   addFirstOfEachLabel(to: SimTime): void {
     const labels = new Set(this.parts.map(({ label }) => label));
-    for (const part of this.news) {
+    for (const part of this.relevant) {
       if (part.at < this.from || part.at > to || labels.has(part.label)) continue;
       // A refused append tells nothing without the probing around it.
       if (part.raft?.message.type === 'MsgAppResp' && part.raft.message.reject) continue;
@@ -240,7 +240,7 @@ class Choice {
     for (const entry of new Set(appends.map(entryOf))) {
       const about = this.all.filter((part) => part.raft !== null && entryOf(part) === entry);
       const served = new Set(appends.filter((part) => entryOf(part) === entry).map((part) => part.to));
-      for (const copy of about.filter((part) => isAppend(part) && part.fate === 'arrives')) {
+      for (const copy of about.filter((part) => isAppend(part) && part.outcome === 'arrives')) {
         if (!served.has(copy.to)) this.chosen.add(copy);
         served.add(copy.to);
       }
@@ -261,7 +261,7 @@ class Choice {
       const answers = this.all.filter(
         (part) => isOfRound(part, `${type}Resp`) && part.to === from && part.at < next,
       );
-      const grants = answers.filter(({ label, fate }) => label === 'yes' && fate === 'arrives');
+      const grants = answers.filter(({ label, outcome }) => label === 'yes' && outcome === 'arrives');
       // The candidate votes for itself.
       const needed = Math.ceil(asked.length / 2);
       for (const part of [...asked, ...(grants.length >= needed ? grants.slice(0, needed) : answers)])
@@ -279,9 +279,9 @@ class Choice {
     if (timer !== null) {
       // For a store's poll or a capture's tick, also follow the messages that arrived while its timer was pending, if they are about the
       // command's Regions, spans or key. They caused its work too.
-      for (const part of this.news) {
+      for (const part of this.relevant) {
         const isMeanwhile = (cause?.at ?? this.from) <= part.dueAt && part.dueAt <= item.at;
-        if (part.to === item.process && part.fate === 'arrives' && isMeanwhile && reads(timer, part))
+        if (part.to === item.process && part.outcome === 'arrives' && isMeanwhile && reads(timer, part))
           this.addCauses(part.item.seq);
       }
       // Stop following causes at a periodic timer, which only its own previous round caused, and at a client's think time.

@@ -68,14 +68,14 @@ function flowAlong(
     return !ends.includes(undefined) && ends[0] !== ends[1] && !part.kind.startsWith('stream.');
   });
   const arrows = folded(parts, spec, laneIds).map(([part, count]): MessageFlowArrow => {
-    const { item, at, from: sender, to: receiver, dueAt, fate, family, content } = part;
+    const { item, at, from: sender, to: receiver, dueAt, outcome, family, content } = part;
     return {
       ...eventOf(at, item.cause),
       seq: item.seq,
       from: sender,
       to: receiver,
       dueAt,
-      fate,
+      outcome,
       family,
       content,
       count,

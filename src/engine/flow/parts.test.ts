@@ -87,7 +87,7 @@ test('Raft’s heartbeats are silent, and other messages that the clock sends ar
 
 test('a message ends when it is handled, unless it still waits', () => {
   const item = { ...fakeSentMessage(1, 0, 'a>b', 'pd.tso'), at: 99 };
-  const dueAt = (fate: 'arrives' | 'waits') =>
-    messagePartsOf({ ...item, sent: { ...must(item.sent, 'message'), fate } }, REGION)[0]?.dueAt;
+  const dueAt = (outcome: 'arrives' | 'waits') =>
+    messagePartsOf({ ...item, sent: { ...must(item.sent, 'message'), outcome } }, REGION)[0]?.dueAt;
   expect([dueAt('arrives'), dueAt('waits')]).toEqual([99, 15]);
 });

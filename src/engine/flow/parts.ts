@@ -22,7 +22,7 @@ const WORKLOAD = /^(rows|Msg(App|Broadcast) (txn|write))$/;
 /** A message, or one message of a Raft batch, with the properties that decide whether a command's message diagram draws it. */
 export interface MessagePart extends Pick<
   MessageFlowArrow,
-  'from' | 'to' | 'at' | 'dueAt' | 'fate' | 'family'
+  'from' | 'to' | 'at' | 'dueAt' | 'outcome' | 'family'
 > {
   readonly item: RecordedQueueItem;
   readonly kind: string;
@@ -47,7 +47,7 @@ export function messagePartsOf(
   summarize: MessageSummarizer = messageSummarizer(subject.spans),
 ): MessagePart[] {
   if (item.sent === null) return [];
-  const { delivery, family, fate } = item.sent;
+  const { delivery, family, outcome } = item.sent;
   const { from, to, sentAt: at, message } = delivery;
   const { kind } = message;
   const partOf = (
@@ -61,9 +61,9 @@ export function messagePartsOf(
     // Treat the log entries and CDC rows of a workload's transactions as being about other keys, although they name only their Region.
     const names = isOfWorkload && named !== 'other-region' ? 'other-key' : named;
     const [call] = ['requestId', 'request', 'id'].flatMap((field) => valuesAtFieldPath(message, field));
-    const dueAt = fate === 'waits' ? delivery.dueAt : item.at;
+    const dueAt = outcome === 'waits' ? delivery.dueAt : item.at;
     return {
-      ...{ item, kind, from, to, at, dueAt, fate, family, content, label, call, raft, names, isSilent },
+      ...{ item, kind, from, to, at, dueAt, outcome, family, content, label, call, raft, names, isSilent },
       isRoutine: isSilent || ROUTINE.test(kind),
     };
   };

@@ -25,7 +25,7 @@ export interface RecordedQueueItem {
   readonly sent: {
     readonly delivery: Pick<Delivery, 'from' | 'to' | 'sentAt' | 'dueAt' | 'message'>;
     readonly family: MessageFamily;
-    readonly fate: MessageFlowArrow['fate'];
+    readonly outcome: MessageFlowArrow['outcome'];
   } | null;
 }
 
@@ -59,9 +59,9 @@ export class MessageFlowRecorder {
     const { run } = this;
     for (let i = 0; i < itemsMax; i++) {
       if (this.hasEnded || this.isFull || run.nextAt > until) return true;
-      this.hasEnded = !handleNextQueueItem(run, (item, prospect) => {
+      this.hasEnded = !handleNextQueueItem(run, (item, forecast) => {
         const { seq, cause, to: process } = item;
-        if (item.type === 'deliver') this.items.push(this.messageOf(item, prospect, run.world.now));
+        if (item.type === 'deliver') this.items.push(this.messageOf(item, forecast, run.world.now));
         else {
           const timer = item.type === 'timer' ? (item.timer?.kind ?? '') : null;
           this.items.push({ seq, cause, at: run.world.now, process, timer, sent: null });
@@ -75,15 +75,15 @@ export class MessageFlowRecorder {
     const { world } = this.run;
     const onTheirWay = [
       ...world.backlogs().map((waiting) => this.messageOf(waiting, 'waits', Infinity)),
-      ...world.flights().map((flight) => this.messageOf(flight, world.prospect(flight), flight.dueAt)),
+      ...world.flights().map((flight) => this.messageOf(flight, world.forecast(flight), flight.dueAt)),
     ];
     const { processes } = frameOf(this.run);
     return { before: this.before, processes, items: [...this.items, ...onTheirWay], records: this.records };
   }
 
-  private messageOf(delivery: Delivery, prospect: DeliveryForecast, at: SimTime): RecordedQueueItem {
+  private messageOf(delivery: Delivery, forecast: DeliveryForecast, at: SimTime): RecordedQueueItem {
     const { seq, cause, to: process } = delivery;
-    const kept = prospect === 'waits' ? 'waits' : 'arrives';
+    const kept = forecast === 'waits' ? 'waits' : 'arrives';
     const family = messageFamilyOf(delivery, this.run.world);
     return {
       seq,
@@ -91,7 +91,7 @@ export class MessageFlowRecorder {
       at,
       process,
       timer: null,
-      sent: { delivery, family, fate: isLossForecast(prospect) ? 'lost' : kept },
+      sent: { delivery, family, outcome: isLossForecast(forecast) ? 'lost' : kept },
     };
   }
 }

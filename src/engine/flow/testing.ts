@@ -15,7 +15,7 @@ export function fakeSentMessage(
   const [from = '', to = ''] = way.split('>');
   const [sentAt, dueAt] = [10 * seq, 10 * seq + 5];
   const delivery = { from, to, sentAt, dueAt, message: { kind, bytes: 0, ...fields } };
-  return { seq, cause, at: dueAt, process: to, timer: null, sent: { delivery, family, fate: 'arrives' } };
+  return { seq, cause, at: dueAt, process: to, timer: null, sent: { delivery, family, outcome: 'arrives' } };
 }
 
 export function fakeFiredTimer(seq: number, cause: number, process: string, kind: string): RecordedQueueItem {

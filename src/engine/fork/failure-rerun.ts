@@ -21,21 +21,21 @@ export type FailureRerun = (
  * Returns a function that reruns a scenario with fewer commands and looks for the same violation. Runs that share their first commands
  * agree up to the next one, so each continues from a saved copy of an earlier run.
  */
-export function createFailureRerun({ commands }: ScenarioDoc, harm: TimedViolation): FailureRerun {
+export function createFailureRerun({ commands }: ScenarioDoc, violation: TimedViolation): FailureRerun {
   const keyframes = new Map<string, RunWithRuleSwitch>();
-  const isHarm = (found: TimedViolation) => isSameFailure(found, harm, commands);
+  const isViolation = (found: TimedViolation) => isSameFailure(found, violation, commands);
   return function* (scenario, share) {
-    const until = harm.at + VIOLATION_GRACE_US;
+    const until = violation.at + VIOLATION_GRACE_US;
     const moments = [
       ...new Set(scenario.commands.flatMap(({ at }) => (at > 0 && at <= until ? at - 1 : []))),
     ];
     const keyAt = (moment: number) => keyOf(scenario.commands, moment);
     const known = [...keyframes].filter(([key, { run }]) => key === keyAt(run.world.now));
     const [newest] = known.map(([, each]) => each).sort((a, b) => b.run.world.now - a.run.world.now);
-    const trial = newest?.withCommandsOf(scenario) ?? RunWithRuleSwitch.of(scenario, '', false, harm);
+    const trial = newest?.withCommandsOf(scenario) ?? RunWithRuleSwitch.of(scenario, '', false, violation);
     const { world } = trial.run;
     const before = world.handled;
-    const fails = () => trial.violations.some(isHarm);
+    const fails = () => trial.violations.some(isViolation);
     for (const moment of moments.filter((each) => each > world.now)) {
       yield* advanceRuleTrial(trial, moment, fails, share);
       if (world.now === moment && !fails() && keyframes.size < KEYFRAMES_MAX)

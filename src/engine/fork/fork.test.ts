@@ -13,7 +13,7 @@ const BROKEN = withFlush(false);
 
 /** The first violation of each check, with a rule that does not help. */
 const violations = runTimeSlicedTask(rerunWithRuleOn(BROKEN, 'R-PREVOTE')).result.remaining;
-const harm = must(
+const violation = must(
   violations.find(({ check }) => check === 'causality'),
   'a violation',
 );
@@ -46,7 +46,7 @@ describe('the search for a rule', () => {
 
 describe('a fork', () => {
   const search = (rule: string | null) =>
-    runTimeSlicedTask(buildForkExplanation({ scenario: BROKEN, rule, harm, violations }));
+    runTimeSlicedTask(buildForkExplanation({ scenario: BROKEN, rule, violation, violations }));
 
   test('has its step on the new leader, between the two writes, and ends clean with the rule', () => {
     const { result, progress } = search(RULE);

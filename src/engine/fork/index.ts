@@ -20,7 +20,7 @@ export interface ViolationToExplain {
   readonly scenario: ScenarioDoc;
   /** The id of the disabled protocol rule that would have prevented the violation; null if there is none. */
   readonly rule: string | null;
-  readonly harm: TimedViolation;
+  readonly violation: TimedViolation;
   /** All violations of the run, up to the one that is explained. */
   readonly violations: readonly TimedViolation[];
 }
@@ -32,14 +32,14 @@ export interface ViolationToExplain {
 export function* buildForkExplanation({
   scenario,
   rule,
-  harm,
+  violation,
   violations,
 }: ViolationToExplain): TimeSlicedTask<ForkExplanation> {
-  const origin = rootViolationOf(harm, violations);
+  const origin = rootViolationOf(violation, violations);
   const search =
     rule === null
       ? recordRunUntilViolation(scenario, origin)
-      : findStepWhereRuleMatters(scenario, rule, checksThatMustPass(origin, harm), origin);
+      : findStepWhereRuleMatters(scenario, rule, checksThatMustPass(origin, violation), origin);
   const whole = yield* withProgressRange([0, 0.5], search);
   const past = recordsBeforeViolation(whole.broken.records, origin);
   const evidence = evidenceFindersOf(origin.says).flatMap((witness) => witness(past));

@@ -23,11 +23,11 @@ export interface MinimalFailingCommands {
  */
 export function* minimiseFailingCommands(
   scenario: ScenarioDoc,
-  harm: TimedViolation,
+  violation: TimedViolation,
   witnessed: readonly number[],
   retry: FailureRerun,
 ): TimeSlicedTask<MinimalFailingCommands> {
-  const { at, check, says } = harm;
+  const { at, check, says } = violation;
   const places = scenario.commands.flatMap((each, i) =>
     each.at <= at && !isContinueRunCommand(each) ? i : [],
   );
@@ -44,7 +44,7 @@ export function* minimiseFailingCommands(
   const finding = { check, says, words: '', at, seenAt: at };
   const commands = scenario.commands.filter((_, i) => places.includes(i));
   const shrinker = new Shrinker(
-    { scenario: { ...scenario, commands }, finding, print: NO_PRINT },
+    { scenario: { ...scenario, commands }, finding, linkFingerprint: NO_PRINT },
     { goal: { on: 'violation' }, control: null },
   );
   let left = 1;
@@ -57,7 +57,7 @@ export function* minimiseFailingCommands(
       );
       const { fails, events } = isAlike ? yield* retry(whole, 1 - left) : { fails: false, events: 0 };
       const answer = { scenario: job.scenario, finding: fails ? finding : null, control: null };
-      if (!shrinker.hear({ ...answer, print: NO_PRINT, events, refused: [] }, i)) break;
+      if (!shrinker.hear({ ...answer, linkFingerprint: NO_PRINT, events, refused: [] }, i)) break;
     }
   return { kept: shrinker.best.kept.flatMap((i) => places[i] ?? []), isProved: !shrinker.isExhausted };
 }

@@ -11,12 +11,15 @@ const OF_TOTALS = [
 ];
 
 /**
- * Chooses which violation to explain for `harm`: normally the first of the same check. If `harm` only compares whole tables, prefers a
+ * Chooses which violation to explain for `violation`: normally the first of the same check. If `violation` only compares whole tables, prefers a
  * violation that is no later and can be traced to particular events, above all one of `checkpoint-soundness`.
  */
-export function rootViolationOf(harm: TimedViolation, violations: readonly TimedViolation[]): TimedViolation {
-  const first = violations.find(({ check }) => check === harm.check) ?? harm;
-  if (!OF_TOTALS.some((start) => harm.says[0].startsWith(start))) return first;
+export function rootViolationOf(
+  violation: TimedViolation,
+  violations: readonly TimedViolation[],
+): TimedViolation {
+  const first = violations.find(({ check }) => check === violation.check) ?? violation;
+  if (!OF_TOTALS.some((start) => violation.says[0].startsWith(start))) return first;
   const earlier = violations.filter(({ at, says }) => at <= first.at && evidenceFindersOf(says).length > 0);
   return earlier.find(({ check }) => check === 'checkpoint-soundness') ?? earlier[0] ?? first;
 }
@@ -25,10 +28,10 @@ export function rootViolationOf(harm: TimedViolation, violations: readonly Timed
  * Returns the checks that must hold for a violation to count as prevented. Diverged logs add `leader-completeness`, since a committed entry
  * is lost even if no store goes on to apply another.
  */
-export function checksThatMustPass(origin: TimedViolation, harm: TimedViolation): readonly string[] {
+export function checksThatMustPass(origin: TimedViolation, violation: TimedViolation): readonly string[] {
   return [
     origin.check,
-    harm.check,
+    violation.check,
     ...(origin.check === 'state-machine-safety' ? ['leader-completeness'] : []),
   ];
 }

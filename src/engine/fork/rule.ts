@@ -15,29 +15,29 @@ const CANDIDATES_MAX = 12;
  * at most `CANDIDATES_MAX` rules.
  */
 export function* findRuleBehindViolation(scenario: ScenarioDoc): TimeSlicedTask<PreventingRuleResult> {
-  const harms = yield* firstHarms(scenario);
-  const [first] = harms;
+  const violations = yield* firstViolationOrDamage(scenario);
+  const [first] = violations;
   if (first === undefined) return { first: null, rule: null, remaining: [], tried: [], untried: 0 };
   const off = suspectDisabledRules(scenario.rules, first.check);
   const tried = off.slice(0, CANDIDATES_MAX);
   const untried = off.length - tried.length;
   const hasIt = (found: readonly TimedViolation[]) =>
     found.some(({ check, at }) => check === first.check && at <= first.at + VIOLATION_GRACE_US);
-  const harmed = { first, forfeited: harms.filter(({ isForfeited }) => isForfeited) };
+  const failure = { first, forfeited: violations.filter(({ isForfeited }) => isForfeited) };
   for (const [i, rule] of tried.entries()) {
     const remaining = yield* firstViolations(
       RunWithRuleSwitch.of(scenario, rule, true, first),
       hasIt,
       (i + 1) / (tried.length + 1),
     );
-    if (!hasIt(remaining)) return { ...harmed, rule, remaining, tried: tried.slice(0, i + 1), untried: 0 };
+    if (!hasIt(remaining)) return { ...failure, rule, remaining, tried: tried.slice(0, i + 1), untried: 0 };
   }
   const together = yield* rulesNeededToPrevent(tried, function* (ids) {
     const rules = ids.reduce((all, id) => withRuleSwitched(all, id, true), scenario.rules);
     const trial = RunWithRuleSwitch.of({ ...scenario, rules }, '', false, first);
     return !hasIt(yield* firstViolations(trial, hasIt, tried.length / (tried.length + 1)));
   });
-  return { ...harmed, rule: null, remaining: [], tried, untried, together };
+  return { ...failure, rule: null, remaining: [], tried, untried, together };
 }
 
 /** Runs a scenario with a rule switched on, and returns the checks that still fail. */
@@ -50,7 +50,7 @@ export function* rerunWithRuleOn(scenario: ScenarioDoc, rule: string): TimeSlice
  * Returns the run's first violation. If it has none, returns each check's first finding against a guarantee that a user's command had
  * voided.
  */
-function* firstHarms(scenario: ScenarioDoc): TimeSlicedTask<TimedViolation[]> {
+function* firstViolationOrDamage(scenario: ScenarioDoc): TimeSlicedTask<TimedViolation[]> {
   const trial = RunWithRuleSwitch.of(scenario, '', false, {});
   const violations = yield* firstViolations(trial, ({ length }) => length > 0, 0);
   if (violations.length > 0 || !trial.hasDamage) return violations.slice(0, 1);

@@ -15,19 +15,19 @@ const SCHEMA_SUBJECTS: readonly ViolationMatchCase<string>[] = [
 ];
 
 /**
- * True if a violation in a rerun with fewer commands is the same failure as the original (`harm`). It must be of the same kind, and name
+ * True if a violation in a rerun with fewer commands is the same failure as the original (`violation`). It must be of the same kind, and name
  * the same schema change and the same keys of `commands`. Timestamps and a workload's keys may differ, since any command changes the
  * timing.
  */
 export function isSameFailure(
   { says }: TimedViolation,
-  harm: TimedViolation,
+  violation: TimedViolation,
   commands: readonly ScenarioCommand[],
 ): boolean {
-  if (says[0] !== harm.says[0]) return false;
-  const [found, wanted] = [new Set<unknown>(says), new Set<unknown>(harm.says)];
+  if (says[0] !== violation.says[0]) return false;
+  const [found, wanted] = [new Set<unknown>(says), new Set<unknown>(violation.says)];
   return (
-    matchViolation(SCHEMA_SUBJECTS, says) === matchViolation(SCHEMA_SUBJECTS, harm.says) &&
+    matchViolation(SCHEMA_SUBJECTS, says) === matchViolation(SCHEMA_SUBJECTS, violation.says) &&
     commands.every((each) => !('key' in each) || !wanted.has(each.key) || found.has(each.key))
   );
 }

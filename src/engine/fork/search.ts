@@ -43,12 +43,12 @@ export function* advanceRuleTrial(
 /** Records the run up to a violation, for the case that no disabled protocol rule would have prevented it. */
 export function* recordRunUntilViolation(
   scenario: ScenarioDoc,
-  harm: TimedViolation,
+  violation: TimedViolation,
 ): TimeSlicedTask<DecisiveStepSearchResult> {
-  const { at: harmAt, check } = harm;
-  const trial = RunWithRuleSwitch.of(scenario, '', false, harm);
-  const broken = new RuleTrialRecording(trial, harmAt, isLeaseCheck(check));
-  while (!trial.advance(harmAt, PORTION_ITEMS)) yield trial.run.world.now / harmAt;
+  const { at: violationAt, check } = violation;
+  const trial = RunWithRuleSwitch.of(scenario, '', false, violation);
+  const broken = new RuleTrialRecording(trial, violationAt, isLeaseCheck(check));
+  while (!trial.advance(violationAt, PORTION_ITEMS)) yield trial.run.world.now / violationAt;
   return { broken, step: null, saved: { records: [], leases: [] }, ending: 'harmed' };
 }
 
@@ -63,16 +63,16 @@ export function* findStepWhereRuleMatters(
   checks: readonly string[],
   origin: TimedViolation,
 ): TimeSlicedTask<DecisiveStepSearchResult & { readonly broken: RuleTrialRecording }> {
-  const harmAt = origin.at;
+  const violationAt = origin.at;
   const first = RunWithRuleSwitch.of(scenario, rule, false, origin);
   const probesLeases = checks.some(isLeaseCheck);
-  const broken = new RuleTrialRecording(first, harmAt, probesLeases);
+  const broken = new RuleTrialRecording(first, violationAt, probesLeases);
   const keyframes: RunWithRuleSwitch[] = [];
   for (let part = 1; part <= KEYFRAMES; part++) {
     // Drop the last snapshot if no process has checked the protocol rule since it was taken, because no rerun would start from it.
     if ((keyframes.at(-1)?.steps ?? 0) > (broken.consultations.at(-1)?.step ?? -1)) keyframes.pop();
     keyframes.push(first.fork(Infinity));
-    while (!first.advance(Math.floor((harmAt * part) / KEYFRAMES), PORTION_ITEMS))
+    while (!first.advance(Math.floor((violationAt * part) / KEYFRAMES), PORTION_ITEMS))
       yield (0.4 * part) / KEYFRAMES;
   }
 
@@ -110,12 +110,14 @@ export function* findStepWhereRuleMatters(
     if (!isOfStore(step, without.culprit(checks))) return null;
     const own =
       later[
-        yield* gallopToLastPassing(later, (each) => isSaved(forkAt(each), harmAt + VIOLATION_GRACE_US, store))
+        yield* gallopToLastPassing(later, (each) =>
+          isSaved(forkAt(each), violationAt + VIOLATION_GRACE_US, store),
+        )
       ];
     if (own === undefined) return null;
     const trial = forkAt(own);
-    const saved = new RuleTrialRecording(trial, harmAt + VIOLATION_GRACE_US, probesLeases);
-    yield* isSaved(trial, harmAt + VIOLATION_GRACE_US, store);
+    const saved = new RuleTrialRecording(trial, violationAt + VIOLATION_GRACE_US, probesLeases);
+    yield* isSaved(trial, violationAt + VIOLATION_GRACE_US, store);
     return { step: own, saved };
   }
 
@@ -123,12 +125,12 @@ export function* findStepWhereRuleMatters(
   let putOff: Pick<DecisiveStepSearchResult, 'step' | 'saved'> | null = null;
   // First search with short reruns, which nearly always find the step at which the rule matters. If switching the rule on there only delays
   // the violation, search the earlier steps with full runs.
-  for (const until of [harmAt + VIOLATION_GRACE_US, Infinity]) {
+  for (const until of [violationAt + VIOLATION_GRACE_US, Infinity]) {
     const index = yield* gallopToLastPassing(candidates, (each) => isSaved(forkAt(each), until));
     const step = candidates[index];
     if (step === undefined) break;
     const trial = forkAt(step);
-    const saved = new RuleTrialRecording(trial, harmAt + VIOLATION_GRACE_US, probesLeases);
+    const saved = new RuleTrialRecording(trial, violationAt + VIOLATION_GRACE_US, probesLeases);
     if (yield* isSaved(trial, Infinity)) {
       const own = yield* stepOfCulprit(step);
       return own === null
@@ -141,7 +143,7 @@ export function* findStepWhereRuleMatters(
   const always = RunWithRuleSwitch.of(scenario, rule, true, origin);
   const saved = new RuleTrialRecording(always, 0);
   const failed = { broken, step: null, saved, ending: 'harmed' } as const;
-  if (!(yield* isSaved(always, harmAt + VIOLATION_GRACE_US))) return failed;
+  if (!(yield* isSaved(always, violationAt + VIOLATION_GRACE_US))) return failed;
   if (yield* isSaved(always, Infinity)) return { ...failed, ending: endingOf(always) };
   // With the rule on, the same check still fails later, for another reason such as a second disabled rule.
   return { ...failed, ...putOff, ending: 'later' };

@@ -49,14 +49,14 @@ export class RunWithRuleSwitch {
     readonly onFrom: number,
     public steps: number,
   ) {
-    run.witness = {
+    run.checker = {
       observe: (record, complete) => {
         judges.observe(record);
         if (complete !== null) judges.onComplete(complete, record);
-        return judges.takeNews().map(violationEvent);
+        return judges.takeUntraced().map(violationEvent);
       },
       sample: () => undefined,
-      standing: () => NO_CHECK_RESULTS,
+      checkResults: () => NO_CHECK_RESULTS,
     };
     run.onStep = () => {
       this.onStep?.(this.steps, live.wasConsulted);

@@ -58,8 +58,8 @@ import { followerRelayRowOf } from './relaying.ts';
 
 /** Builds the snapshot of a run that the UI draws (a frame) at the current time: plain rows, made from each server's status. */
 export function frameOf(run: Run): Frame {
-  const { world, watch, conductor, scenario } = run;
-  const standing = run.witness?.standing(run) ?? NO_CHECK_RESULTS;
+  const { world, watch, schedule, scenario } = run;
+  const checkResults = run.checker?.checkResults(run) ?? NO_CHECK_RESULTS;
   const stores = storeStatuses(world);
   const changefeeds = changefeedRows(run);
   const regions = regionRows(stores, changefeeds, run);
@@ -67,7 +67,7 @@ export function frameOf(run: Run): Frame {
   const relayed = scenario.config.replication.mode === 'leader' ? undefined : regions[0];
   const present = new CauseSearchContext(run);
 
-  const { outcome, caveats } = outcomeOf(run, standing, present);
+  const { outcome, caveats } = outcomeOf(run, checkResults, present);
   const waiting = new Map(
     outcome.delivery.flatMap(({ id, kind, cause }) =>
       kind === 'changefeed' && cause !== null ? [[id, cause] as const] : [],
@@ -91,8 +91,8 @@ export function frameOf(run: Run): Frame {
     pdCause: pdOutageCause(present),
     etcd: etcdRow(world),
     captures: markLateCaptures(captureRows(world), waiting, present),
-    targets: sinkTargetRows(run, standing.targets),
-    tables: sqlTablesRowOf(run, standing),
+    targets: sinkTargetRows(run, checkResults.targets),
+    tables: sqlTablesRowOf(run, checkResults),
     changefeeds: markLateChangefeeds(changefeeds, waiting, present),
     streams:
       scenario.cluster.streaming === undefined
@@ -100,22 +100,23 @@ export function frameOf(run: Run): Frame {
         : markLateViews(streamRows(scenario, world), outcome.delivery),
     workloads: clientActors(world).flatMap((client) => client.status()),
     load: loadOf(run),
-    sinkBacklogs: standing.backlogs,
+    sinkBacklogs: checkResults.backlogs,
     reads: hasReadWorkloads(scenario) ? readClientsStateOf(run, present) : null,
     transactions: hasTransactions(scenario) ? transactionsForFrame(world) : null,
-    downstream: standing.comparison === null ? null : { ...standing.comparison, drained: watch.rest.drained },
+    downstream:
+      checkResults.comparison === null ? null : { ...checkResults.comparison, drained: watch.rest.drained },
     outcome,
-    checks: standing.checks,
+    checks: checkResults.checks,
     // Omit the warning that the checks had nothing to judge: every run begins that way, and the run's outcome reports it anyway.
     caveats: caveats.filter(({ why }) => why !== 'idle'),
-    alerts: standing.alerts,
-    alertGauges: standing.alertGauges,
-    recovery: standing.recovery,
-    recoverability: standing.recoverability,
+    alerts: checkResults.alerts,
+    alertGauges: checkResults.alertGauges,
+    recovery: checkResults.recovery,
+    recoverability: checkResults.recoverability,
     undo: undoProgressOf(world),
     rehearsal: rehearsalProgressOf(watch.rehearsal),
-    census: standing.counts,
-    faults: conductor.faults,
+    census: checkResults.counts,
+    faults: schedule.faults,
     ...pendingTimersAndQuorums(run, regions),
     links: watch.rates.links().map((link) => ({
       ...link,
@@ -133,7 +134,7 @@ export function frameOf(run: Run): Frame {
   };
 }
 
-export function loadOf({ scenario, conductor: { load }, watch }: Run): LoadRow {
+export function loadOf({ scenario, schedule: { load }, watch }: Run): LoadRow {
   const { times, since } = load ?? { times: 1, since: 0 };
   return {
     times,
@@ -149,13 +150,13 @@ export function loadOf({ scenario, conductor: { load }, watch }: Run): LoadRow {
  */
 export function sqlTablesRowOf(
   run: Run,
-  standing: CheckResults = run.witness?.standing(run) ?? NO_CHECK_RESULTS,
+  checkResults: CheckResults = run.checker?.checkResults(run) ?? NO_CHECK_RESULTS,
 ): TablesRow | null {
   const { tables } = run.scenario.cluster;
   if (tables === undefined) return null;
   return {
-    submitted: run.conductor.schema,
-    ...(standing.tables ?? {
+    submitted: run.schedule.schema,
+    ...(checkResults.tables ?? {
       catalogue: { initial: initialTables(tables), jobs: [] },
       rows: {},
       filters: [],
@@ -186,11 +187,11 @@ function storeStatuses(world: World): ShownStore[] {
 
 function storeRow({ status, health, fsyncUs }: ShownStore, world: World): StoreRow {
   const { id, process, cluster } = status.store;
-  const standing = cluster === 'upstream' ? pdOf(world).state.storeStanding(id) : null;
+  const storeStatus = cluster === 'upstream' ? pdOf(world).state.storeStatus(id) : null;
   const row = {
     ...status.store,
     ...{ health, fsyncUs, diskLost: health === 'down' && !hasDisk(world.process(process)) },
-    ...{ service: standing?.state ?? ('Up' as const), evicted: standing?.evicted ?? false },
+    ...{ service: storeStatus?.state ?? ('Up' as const), evicted: storeStatus?.evicted ?? false },
   };
   if (health !== 'down') return row;
   return {
@@ -364,13 +365,13 @@ function causeOver(region: KeyRange, waiting: ReadonlyMap<string, Cause>, run: R
 
 /* ---- the other servers ------------------------------------------------------------------------------------ */
 
-function processRows({ world, scenario, conductor }: Run): ProcessRow[] {
+function processRows({ world, scenario, schedule }: Run): ProcessRow[] {
   const rows: ProcessRow[] = [];
   for (const process of world.allProcesses()) {
     const { id, kind, cluster, zone, health } = process;
     const isGone =
       health === 'down' &&
-      whyActionIsImpossible({ do: 'restart', process: id }, conductor.situation(scenario, world)) !== null;
+      whyActionIsImpossible({ do: 'restart', process: id }, schedule.situation(scenario, world)) !== null;
     rows.push({
       id,
       kind,

@@ -327,8 +327,8 @@ function regionActions(row: RegionRow, run: Run): OfferedAction[] {
     buildOfferedAction(`split Region ${id} in the middle`, { do: 'splitRegion', region: id }, run),
   ];
   const rows = pdOf(run.world).state.regions();
-  const at = rows.findIndex(({ region }) => region.id === id);
-  const before = rows[at - 1]?.region;
+  const index = rows.findIndex(({ region }) => region.id === id);
+  const before = rows[index - 1]?.region;
   const after = defaultMergeTarget(id, run.world);
   if (after !== null)
     actions.push(
@@ -338,7 +338,7 @@ function regionActions(row: RegionRow, run: Run): OfferedAction[] {
         run,
       ),
     );
-  if (at > 0 && before !== undefined) {
+  if (index > 0 && before !== undefined) {
     actions.push(
       buildOfferedAction(
         `merge into Region ${before.id}, the one before`,

@@ -16,7 +16,7 @@ const REGIONS_MAX = 5;
 export function storeFacts(process: Process, run: Run): InspectionFact[] {
   const { store } = storeActor(process).status(run.world.now);
   return [
-    ...standingFacts(process, run),
+    ...statusFacts(process, run),
     inspectorFact('disk', 'slowScore', store.slowScore),
     inspectorFact('store', 'peers', store.peers, 'peer'),
     inspectorFact('store', 'leaders', process.health === 'down' ? 0 : store.leaders, 'leader'),
@@ -42,21 +42,21 @@ function behind(clockTs: Ts, run: Run): string {
 }
 
 /** Lists a store's state in PD, and what keeps a leaving store from being emptied. */
-function standingFacts(process: Process, { world, scenario }: Run): InspectionFact[] {
+function statusFacts(process: Process, { world, scenario }: Run): InspectionFact[] {
   const { store } = storeActor(process).status(world.now);
   if (store.cluster !== 'upstream') return [];
   const pd = pdOf(world).state;
-  const standing = pd.storeStanding(store.id);
-  if (standing === null) return [];
+  const status = pd.storeStatus(store.id);
+  if (status === null) return [];
   const facts = [
     ...importedClusterFacts(scenario.cluster.stores[store.id - 1]),
-    inspectorFact('pd', 'state', standing.state),
+    inspectorFact('pd', 'state', status.state),
   ];
-  const labels = Object.entries(standing.labels).map(([key, value]) => `${key}=${value}`);
+  const labels = Object.entries(status.labels).map(([key, value]) => `${key}=${value}`);
   if (labels.length > 0) facts.push(inspectorFact('pd', 'labels', labels.join(', ')));
-  if (standing.evicted) facts.push(inspectorFact('pd', 'mayLead', inspectorLabel('no')));
+  if (status.evicted) facts.push(inspectorFact('pd', 'mayLead', inspectorLabel('no')));
   if (!hasDisk(process)) facts.push(inspectorFact('disk', 'lost', inspectorLabel('yes')));
-  if (standing.state !== 'Offline') return facts;
+  if (status.state !== 'Offline') return facts;
   const left = pd.regions().filter(({ region }) => region.peers.some(({ storeId }) => storeId === store.id));
   facts.push(inspectorFact('pd', 'replicasLeft', left.length));
   for (const { region } of left.slice(0, REGIONS_MAX))
@@ -67,12 +67,12 @@ function standingFacts(process: Process, { world, scenario }: Run): InspectionFa
 }
 
 export function offeredStoreActions(store: StoreId, run: Run): OfferedAction[] {
-  const standing = pdOf(run.world).state.storeStanding(store);
+  const status = pdOf(run.world).state.storeStatus(store);
   return [
-    standing?.state === 'Offline'
+    status?.state === 'Offline'
       ? buildOfferedAction(`keep store ${store} in service`, { do: 'cancelDeleteStore', store }, run)
       : buildOfferedAction(`take store ${store} out of service`, { do: 'deleteStore', store }, run),
-    standing?.evicted === true
+    status?.evicted === true
       ? buildOfferedAction(`let store ${store} lead again`, { do: 'evictLeader', store, state: 'off' }, run)
       : buildOfferedAction(`evict leaders from store ${store}`, { do: 'evictLeader', store }, run),
     buildOfferedAction(`lose the disk of store ${store}`, { do: 'loseDisk', store }, run),

@@ -217,10 +217,10 @@ function inspectMessage(id: number, run: Run): Inspection | null {
 }
 
 function arrives(flight: Delivery, world: World): TextOrStatement {
-  if (flight.fate === 'lost' || flight.fate === 'discarded') return inspectorLabel('getsLost');
-  const prospect = world.prospect(flight);
-  if (prospect === 'waits') return inspectorLabel('hasToWait');
-  return inspectorLabel(prospect === 'arrives' ? 'yes' : 'cannotArrive');
+  if (flight.outcome === 'lost' || flight.outcome === 'discarded') return inspectorLabel('getsLost');
+  const forecast = world.forecast(flight);
+  if (forecast === 'waits') return inspectorLabel('hasToWait');
+  return inspectorLabel(forecast === 'arrives' ? 'yes' : 'cannotArrive');
 }
 
 const CONTENT_CHARS_MAX = 200;

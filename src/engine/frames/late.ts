@@ -31,28 +31,28 @@ const CAUSES_MAX = 32;
 export function markLateRegions(
   rows: readonly RegionRow[],
   coveringCause: (row: RegionRow) => Cause | null,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
 ): RegionRow[] {
-  const lateUs = regionLagLimitUs(at.run.scenario);
+  const lateUs = regionLagLimitUs(ctx.run.scenario);
   let explained = 0;
   return rows.map((row) => {
     const isSubscribed = physicalMs(row.resolvedTs) > 0;
-    if (row.cluster !== 'upstream' || (isSubscribed && at.ageUs(row.resolvedTs) <= lateUs)) return row;
+    if (row.cluster !== 'upstream' || (isSubscribed && ctx.ageUs(row.resolvedTs) <= lateUs)) return row;
     const covering = coveringCause(row);
     if (covering === null) return row;
-    const region = explained++ < CAUSES_MAX ? at.regions('upstream').byId(row.id)?.region : undefined;
+    const region = explained++ < CAUSES_MAX ? ctx.regions('upstream').byId(row.id)?.region : undefined;
     if (region === undefined) return { ...row, isLate: true };
-    const { leader, lost } = regionLeadership(region, at);
+    const { leader, lost } = regionLeadership(region, ctx);
     if (leader !== null && !isSubscribed) return { ...row, isLate: true, cause: covering };
-    const found = leader === null ? lost : resolvedTsObstacle(leader, region, at);
-    return { ...row, isLate: true, cause: causeOfObstacle(found, at.world.now - at.ageUs(row.resolvedTs)) };
+    const found = leader === null ? lost : resolvedTsObstacle(leader, region, ctx);
+    return { ...row, isLate: true, cause: causeOfObstacle(found, ctx.world.now - ctx.ageUs(row.resolvedTs)) };
   });
 }
 
 export function markLateChangefeeds(
   rows: readonly ChangefeedRow[],
   waiting: ReadonlyMap<ChangefeedId, Cause>,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
 ): ChangefeedRow[] {
   return rows.map((row) => {
     const cause = waiting.get(row.id);
@@ -66,7 +66,7 @@ export function markLateChangefeeds(
           ddl: { ...row.ddl, pending: row.ddl.pending.map((each) => ({ ...each, runningUs: null })) },
         }),
       spans: row.spans.map((span) =>
-        marked(span, at.ageUs(span.checkpointTs) > changefeedLagLimitUs(row.id, at)),
+        marked(span, ctx.ageUs(span.checkpointTs) > changefeedLagLimitUs(row.id, ctx)),
       ),
     };
   });
@@ -75,17 +75,17 @@ export function markLateChangefeeds(
 export function markLateCaptures(
   rows: readonly CaptureRow[],
   waiting: ReadonlyMap<ChangefeedId, Cause>,
-  at: CauseSearchContext,
+  ctx: CauseSearchContext,
 ): CaptureRow[] {
-  const lateUs = spanLagLimitUs(at.run.scenario);
+  const lateUs = spanLagLimitUs(ctx.run.scenario);
   return rows.map((row) => ({
     ...row,
     spans: row.spans.map((span) => {
       if (!waiting.has(span.changefeed)) return span;
-      const isCheckpointLate = at.ageUs(span.checkpointTs) > changefeedLagLimitUs(span.changefeed, at);
+      const isCheckpointLate = ctx.ageUs(span.checkpointTs) > changefeedLagLimitUs(span.changefeed, ctx);
       return marked(
         isCheckpointLate ? { ...span, isCheckpointLate } : span,
-        at.ageUs(span.resolvedTs) > lateUs,
+        ctx.ageUs(span.resolvedTs) > lateUs,
       );
     }),
   }));
@@ -102,9 +102,9 @@ export function markLateViews(streams: readonly StreamRow[], delivery: readonly 
   }));
 }
 
-export function pdOutageCause(at: CauseSearchContext): Cause | null {
-  const found = at.isDisturbed ? pdObstacle(at) : null;
-  return blocksAllProgress(found) ? causeOfObstacle(found, at.world.now) : null;
+export function pdOutageCause(ctx: CauseSearchContext): Cause | null {
+  const found = ctx.isDisturbed ? pdObstacle(ctx) : null;
+  return blocksAllProgress(found) ? causeOfObstacle(found, ctx.world.now) : null;
 }
 
 function marked<Row>(row: Row, isLate: boolean): Row {

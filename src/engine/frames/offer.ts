@@ -8,10 +8,10 @@ import type { Run } from '../run/run.ts';
  * has its own text, in `ui/offers/`.
  */
 export function buildOfferedAction(words: string, action: Action, run: Run): OfferedAction {
-  const at = run.conductor.situation(run.scenario, run.world);
+  const state = run.schedule.situation(run.scenario, run.world);
   return {
     words,
     action,
-    impossible: whyActionIsImpossible(action, at) ?? whyUserActionIsRefused(action, at),
+    impossible: whyActionIsImpossible(action, state) ?? whyUserActionIsRefused(action, state),
   };
 }

@@ -88,8 +88,8 @@ export function buildSpaceTimeDiagram(
     if (NOTABLE.has(record.event.kind)) notes.push(noteOf(record));
   };
   const until = Math.min(to, known);
-  const note = (item: EventQueueItem, prospect: DeliveryForecast) =>
-    items.push(itemOf(item, run.world, prospect, view));
+  const note = (item: EventQueueItem, forecast: DeliveryForecast) =>
+    items.push(itemOf(item, run.world, forecast, view));
   while (run.nextAt <= until && items.length < SPACETIME_ITEMS_MAX && handleNextQueueItem(run, note));
   const cut = items.length >= SPACETIME_ITEMS_MAX;
   const { world } = run;
@@ -102,7 +102,7 @@ export function buildSpaceTimeDiagram(
         .backlogs()
         .filter(({ dueAt }) => dueAt >= from)
         .map((waiting) => messageOf(waiting, world, 'waits', view)),
-      ...world.flights().map((flight) => messageOf(flight, world, world.prospect(flight), view)),
+      ...world.flights().map((flight) => messageOf(flight, world, world.forecast(flight), view)),
     ],
     notes,
     cut,
@@ -112,28 +112,28 @@ export function buildSpaceTimeDiagram(
 /** Takes one step of a run, and passes the queue item that it handled, if any, to `note`. False once the run has ended. */
 export function handleNextQueueItem(
   run: Run,
-  note: (item: EventQueueItem, prospect: DeliveryForecast) => void,
+  note: (item: EventQueueItem, forecast: DeliveryForecast) => void,
 ): boolean {
   const { world } = run;
   const next = world.nextAt === run.nextAt ? world.nextItem() : null;
-  const prospect = next?.type === 'deliver' ? world.prospect(next) : 'arrives';
+  const forecast = next?.type === 'deliver' ? world.forecast(next) : 'arrives';
   const { handled } = world;
   if (!run.step()) return false;
   // Skip a message that has to wait: it is handled again when it arrives or is lost.
-  if (next !== null && world.handled > handled && prospect !== 'waits') note(next, prospect);
+  if (next !== null && world.handled > handled && forecast !== 'waits') note(next, forecast);
   return true;
 }
 
 function itemOf(
   item: EventQueueItem,
   world: World,
-  prospect: DeliveryForecast,
+  forecast: DeliveryForecast,
   view: MessageDisplayOptions,
 ): SpaceTimeItem {
   const { seq, cause } = item;
   const common = { seq, cause, at: world.now, process: item.to };
   if (item.type === 'deliver')
-    return { ...common, type: 'message', label: '', message: messageOf(item, world, prospect, view) };
+    return { ...common, type: 'message', label: '', message: messageOf(item, world, forecast, view) };
   switch (item.type) {
     case 'timer':
       return { ...common, type: 'timer', label: item.timer?.kind ?? '', message: null };
@@ -149,7 +149,7 @@ function itemOf(
 function messageOf(
   flight: Delivery,
   world: World,
-  prospect: DeliveryForecast,
+  forecast: DeliveryForecast,
   { region, contentOf }: MessageDisplayOptions,
 ): SpaceTimeMessage {
   const { seq, cause, from, to, sentAt, dueAt } = flight;
@@ -166,8 +166,8 @@ function messageOf(
     shape: messageIconShapeOf(message),
     region: regionOfMessage(message),
     bytes: message.bytes,
-    dropped: isLossForecast(prospect),
-    ...(prospect === 'waits' && { waits: true }),
+    dropped: isLossForecast(forecast),
+    ...(forecast === 'waits' && { waits: true }),
     ...(contentOf !== undefined && { content: contentOf({ from, to, message }) }),
   };
 }

@@ -28,10 +28,10 @@ test.each([
   ['lost-lease', 4_800, ['session etcd-1 203', 'session capture-b 203']],
   ['half-committed', 4_500, ['lock store-1 1100', 'lock store-2 1100']],
 ])('the timers of %s at %i ms', (id, ms, expected) => {
-  const told = frameAt(id, ms).timers.map(
+  const sentences = frameAt(id, ms).timers.map(
     ({ what, owner, leftUs }) => `${what} ${owner} ${Math.round(leftUs / MS)}`,
   );
-  expect(told).toEqual(expected);
+  expect(sentences).toEqual(expected);
 });
 
 test('the shortest election timer runs out at the moment that it names', () => {
@@ -57,13 +57,13 @@ test.each([
   ['old-term-entry', 6_300, 'commit at 1: 1 yes, 2 yes'],
   ['merge-rollback-minority', 4_200, 'rollback at 2: 2 yes'],
 ])('%s at %i ms counts %s', (id, ms, expected) => {
-  const told = frameAt(id, ms).rounds.map(({ what, asker, answers }) => {
+  const sentences = frameAt(id, ms).rounds.map(({ what, asker, answers }) => {
     const each = answers.map(
       ({ store, refusal, isCounted }) => `${store} ${refusal ?? 'yes'}${isCounted ? '' : '?'}`,
     );
     return `${what} at ${asker}: ${each.join(', ')}`;
   });
-  expect(told).toContain(expected);
+  expect(sentences).toContain(expected);
 });
 
 test.each([

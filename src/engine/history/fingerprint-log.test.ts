@@ -15,8 +15,8 @@ const OTHER: ScenarioDoc = {
 };
 
 test('a print is the same however the run was played', () => {
-  const print = engineAt(SHORT_STORY, 3 * S).print(3 * S);
-  expect(print.steps).toBe(30);
+  const fingerprint = engineAt(SHORT_STORY, 3 * S).linkFingerprint(3 * S);
+  expect(fingerprint.steps).toBe(30);
 
   const seeking = engineOf(SHORT_STORY);
   for (let at = 0; at < 3 * S; at += 70_000) seeking.advance(at, 1_000);
@@ -24,21 +24,21 @@ test('a print is the same however the run was played', () => {
   for (let i = 0; i < 100; i++) seeking.step('event');
   seeking.advance(3.05 * S);
   seeking.seek(0);
-  expect(seeking.print(3 * S)).toEqual(print);
+  expect(seeking.linkFingerprint(3 * S)).toEqual(fingerprint);
 
   const headless = engineOf(SHORT_STORY, false);
   headless.advance(4 * S);
-  expect(headless.print(3 * S)).toEqual(print);
-  expect(headless.differsFrom(print)).toBeNull();
+  expect(headless.linkFingerprint(3 * S)).toEqual(fingerprint);
+  expect(headless.differsFrom(fingerprint)).toBeNull();
 });
 
 test('a run that another model replays is told from the moment on at which it is another one', () => {
   const sent = engineAt(SHORT_STORY, 3 * S);
   const opened = engineOf(OTHER);
-  const print = sent.print(3 * S);
-  expect(opened.differsFrom(print)).toBeNull();
+  const fingerprint = sent.linkFingerprint(3 * S);
+  expect(opened.differsFrom(fingerprint)).toBeNull();
   opened.advance(3 * S);
-  const from = opened.differsFrom(print) ?? Infinity;
+  const from = opened.differsFrom(fingerprint) ?? Infinity;
   // The fingerprints differ at that moment, and were equal at the step before.
   const fingerprints = (at: number) =>
     [SHORT_STORY, OTHER].map((scenario) => engineAt(scenario, at).fingerprint);
@@ -48,26 +48,26 @@ test('a run that another model replays is told from the moment on at which it is
 });
 
 test('what its viewer does to a run is no difference', () => {
-  const print = engineAt(SHORT_STORY, 3 * S).print(3 * S);
+  const fingerprint = engineAt(SHORT_STORY, 3 * S).linkFingerprint(3 * S);
   const opened = engineAt(SHORT_STORY, 2 * S);
   opened.seek(1 * S);
   expect(opened.act({ do: 'kill', process: 'store-2' })).toMatchObject({ ok: true });
   opened.advance(3 * S);
-  expect(opened.differsFrom(print)).toBeNull();
-  expect(opened.print(3 * S)).not.toEqual(print);
-  expect(opened.print(1 * S)).toEqual(engineAt(SHORT_STORY, 1 * S).print(1 * S));
+  expect(opened.differsFrom(fingerprint)).toBeNull();
+  expect(opened.linkFingerprint(3 * S)).not.toEqual(fingerprint);
+  expect(opened.linkFingerprint(1 * S)).toEqual(engineAt(SHORT_STORY, 1 * S).linkFingerprint(1 * S));
 
   opened.rewrite(SHORT_STORY.commands);
   opened.advance(3 * S);
-  expect(opened.print(3 * S)).toEqual(print);
+  expect(opened.linkFingerprint(3 * S)).toEqual(fingerprint);
 });
 
 test('a run that comes to its end too early is another one; one that is asked for less is the same', () => {
-  const print = engineAt(SHORT_STORY, 3 * S).print(3 * S);
+  const linkFingerprint = engineAt(SHORT_STORY, 3 * S).linkFingerprint(3 * S);
   const shorter = engineOf({ ...SHORT_STORY, untilUs: 2 * S }, false);
   shorter.advance(3 * S);
   expect(shorter.ended).toBe(true);
-  expect(shorter.differsFrom(print)).toBeNull();
+  expect(shorter.differsFrom(linkFingerprint)).toBeNull();
 
   const log = new FingerprintLog();
   const fingerprint = new Fingerprint();

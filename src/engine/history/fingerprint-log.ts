@@ -30,16 +30,16 @@ export class FingerprintLog {
   }
 
   /**
-   * Compares this run with the fingerprint from a link (`print`). Returns the first time up to `until` at which they differ; null if there
+   * Compares this run with the fingerprint from a link (`fingerprint`). Returns the first time up to `until` at which they differ; null if there
    * is none. A run that ended earlier differs at its end.
    */
-  differsFrom(print: LinkFingerprint, until: SimTime, endedAt: SimTime | null): SimTime | null {
-    for (const [i, step] of fingerprintSteps(print.steps).entries()) {
+  differsFrom(fingerprint: LinkFingerprint, until: SimTime, endedAt: SimTime | null): SimTime | null {
+    for (const [i, step] of fingerprintSteps(fingerprint.steps).entries()) {
       const at = step * FINGERPRINT_STEP_US;
       if (at > until) return null;
       const digit = this.digits[step - 1];
       if (digit === undefined) return endedAt;
-      if (digit !== print.digits[i]) return at;
+      if (digit !== fingerprint.digits[i]) return at;
     }
     return null;
   }

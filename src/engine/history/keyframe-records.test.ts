@@ -26,8 +26,8 @@ test('entries of many keyframes come back in any order, and take little because 
     const index = (i * 701) % count;
     const entry = kept.get(index, 0) as Entry;
     expect(kept.find(entry)).toMatchObject({ id: index, kind: 0 });
-    const { term, index: at, type, data, conf } = entry;
-    expect({ term, index: at, type, data, conf }).toEqual({ ...entryOf(index) });
+    const { term, index: offset, type, data, conf } = entry;
+    expect({ term, index: offset, type, data, conf }).toEqual({ ...entryOf(index) });
   }
   expect(kept.bytes).toBeLessThan(count * 30);
 });

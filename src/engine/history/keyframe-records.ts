@@ -176,12 +176,12 @@ function startsIn(block: Uint8Array, starts: Uint32Array): Uint32Array {
   const reader = new ByteReader(block);
   const count = reader.varint();
   const places = count <= starts.length ? starts : new Uint32Array(count * 2);
-  let at = 0;
+  let offset = 0;
   for (let i = 0; i < count; i++) {
-    places[i] = at;
-    at += reader.varint();
+    places[i] = offset;
+    offset += reader.varint();
   }
-  for (let i = 0; i < count; i++) places[i] = (places[i] as number) + reader.at;
+  for (let i = 0; i < count; i++) places[i] = (places[i] as number) + reader.offset;
   return places;
 }
 

@@ -85,12 +85,12 @@ export class DeltaCompressedStates<About> {
     const [victim] = this.kept.splice(place, 1);
     if (victim === undefined) return;
     this.packedBytes -= victim.packed.bytes.length;
-    const [heir, ...others] = this.kept
+    const [successor, ...others] = this.kept
       .slice(place, place + GROUP_SIZE)
       .filter(({ base }) => base === victim);
-    if (heir === undefined) return;
-    this.rebase(heir, victim.base);
-    for (const other of others) this.rebase(other, heir);
+    if (successor === undefined) return;
+    this.rebase(successor, victim.base);
+    for (const other of others) this.rebase(other, successor);
   }
 
   private rebase(state: CompressedState<About>, base: CompressedState<About> | null): void {

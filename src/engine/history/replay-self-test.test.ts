@@ -12,7 +12,7 @@ const KEYFRAMES = 6;
 const SILENT: RunChecker = {
   observe: () => [],
   sample: () => {},
-  standing: () => NO_CHECK_RESULTS,
+  checkResults: () => NO_CHECK_RESULTS,
 };
 
 function started(): Run {

@@ -31,7 +31,7 @@ export class ReplaySelfTest {
     const run = keyframes.beforeNewest(this.run, now.scenario);
     this.run = run;
     run.scenario = now.scenario;
-    run.witness = memory;
+    run.checker = memory;
     run.listener = (record) => {
       const isNew = replayCheck.note(record, run.world.fingerprint.short);
       assert(

@@ -16,14 +16,14 @@ export class ConditionWatcher {
 
   private readonly run: Run;
   /** How many of the story's captions had appeared when the run began waiting for this stop condition. */
-  private readonly told: number;
+  private readonly captionsShown: number;
 
   /** `run` must process each record before `onRecord` gets it. */
   constructor(condition: RunCondition, run: Run, describe: DescribeEvent) {
     this.describe = describe;
     this.condition = condition;
     this.run = run;
-    this.told = this.captions().length;
+    this.captionsShown = this.captions().length;
     this.words = condition.on === 'log' ? condition.words.trim().toLowerCase() : '';
   }
 
@@ -64,7 +64,7 @@ export class ConditionWatcher {
       case 'violation':
         return event.kind === 'check.violated';
       case 'caption':
-        return this.captions().length > this.told;
+        return this.captions().length > this.captionsShown;
       case 'lag':
         return (
           condition.of === 'write' &&

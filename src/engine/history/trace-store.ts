@@ -39,7 +39,7 @@ export class TraceStore {
 
   /** True if a trace record later than `moment` is stored, which means that no record up to `moment` is still to come. */
   reaches(moment: SimTime): boolean {
-    return this.end > this.first && (this.at(this.end - 1)?.at ?? -1) > moment;
+    return this.end > this.first && (this.get(this.end - 1)?.at ?? -1) > moment;
   }
 
   push(record: TraceRecord): void {
@@ -54,7 +54,7 @@ export class TraceStore {
     this.first = Math.min(this.first, this.end);
   }
 
-  at(n: number): TraceRecord | null {
+  get(n: number): TraceRecord | null {
     return n >= this.first && n < this.end ? (this.ring[this.slotOf(n)] ?? null) : null;
   }
 
@@ -83,7 +83,7 @@ export class TraceStore {
 
   /** Returns the sequence number of the oldest stored trace record; 0 if all dropped records are older than the filter's `since`. */
   private oldestKeptSince({ since = 0 }: Pick<TraceFilter, 'since'>): number {
-    return (this.at(this.first)?.at ?? since) < since ? 0 : this.first;
+    return (this.get(this.first)?.at ?? since) < since ? 0 : this.first;
   }
 
   private slotOf(n: number): number {

@@ -49,7 +49,13 @@ function playToEnd({ scenario }: HuntJob): HuntJobResult {
   // If the run stopped early, it cannot show that the violation would have gone unnoticed by clients.
   const isKnown = noticed.length > 0 || !(isCutShort || engine.state === 'full');
   return ok({
-    ...{ scenario, finding: null, control: null, print: engine.print(0), events: engine.events },
+    ...{
+      scenario,
+      finding: null,
+      control: null,
+      linkFingerprint: engine.linkFingerprint(0),
+      events: engine.events,
+    },
     ...{
       refused: [],
       actions: {},
@@ -78,14 +84,14 @@ function play(job: HuntJob): HuntJobResult {
     keepScenario: true,
   });
   if (!trial.ok) return trial;
-  const { failure, print, events, actions, paths, marks, isJudged } = trial.value;
+  const { failure, linkFingerprint, events, actions, paths, marks, isJudged } = trial.value;
   const scenario = must(trial.value.scenario, 'the document of a trial');
   if (forViolation && failure === null)
     return ok({
       scenario,
       finding: null,
       control: null,
-      print,
+      linkFingerprint,
       events,
       refused: [],
       actions,
@@ -128,7 +134,7 @@ function replay(given: ScenarioDoc, job: HuntJob): HuntJobResult {
   const finding = findingOf(engine, job);
   const link =
     finding === null
-      ? { scenario, print: engine.print(0), events: 0 }
+      ? { scenario, linkFingerprint: engine.linkFingerprint(0), events: 0 }
       : replayableFailure(cut(scenario, finding), engine, finding.at);
   return ok({
     ...{
@@ -139,7 +145,7 @@ function replay(given: ScenarioDoc, job: HuntJob): HuntJobResult {
       refused: refusedCommandIndexes(engine),
     },
     ...{ actions: actionCounts(engine), paths: paths.tally, marks: [...marks.values()] },
-    isJudged: finding !== null || !(engine.state === 'full' || engine.owesRecovery),
+    isJudged: finding !== null || !(engine.state === 'full' || engine.isCheckingRecovery),
   });
 }
 
@@ -168,7 +174,7 @@ function playOut(engine: Engine): void {
   const { commands, untilUs } = engine.doc;
   const demandedAt = commands.findLast((command) => command.do === 'expectRecovery')?.at ?? untilUs;
   engine.advance(demandedAt);
-  while (!engine.ended && (engine.owesRecovery || !engine.atRest)) engine.advance(engine.at + US_PER_S);
+  while (!engine.ended && (engine.isCheckingRecovery || !engine.atRest)) engine.advance(engine.at + US_PER_S);
 }
 
 function unstated(check: string, words: string, at: number): RunFailure {

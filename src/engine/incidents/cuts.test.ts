@@ -27,8 +27,13 @@ test.each(partOf(SHORT_CUTS, 5))(
   'a cut of %i ms at %i ms only delays writes, by no more than its length',
   (ms, fromMs) => {
     const { all, leaders } = played(25, ...cut(fromMs, fromMs + ms));
-    const harms = ['net.dropped', 'net.connection-lost', 'pd.stepped-down', 'capture.session-lost'] as const;
-    expect([...leaders(2), ...harms.flatMap((kind) => all(kind, 2))]).toEqual([]);
+    const faultKinds = [
+      'net.dropped',
+      'net.connection-lost',
+      'pd.stepped-down',
+      'capture.session-lost',
+    ] as const;
+    expect([...leaders(2), ...faultKinds.flatMap((kind) => all(kind, 2))]).toEqual([]);
     expect(all('net.resumed').reduce((sum, { messages }) => sum + messages, 0)).toBe(
       all('net.waiting').length,
     );

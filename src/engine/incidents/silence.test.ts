@@ -28,7 +28,7 @@ function lose(script: readonly string[], regions: number) {
     script,
   });
   const slow = run.all('txn.committed', LOST_S).filter(({ latencyUs }) => latencyUs > 1_000_000);
-  const troubles = [
+  const faults = [
     ...slow,
     ...run.all('client.retried').filter(({ error }) => error[0] === 'failure.timed-out'),
   ];
@@ -36,7 +36,7 @@ function lose(script: readonly string[], regions: number) {
   expect(run.all('txn.committed', LOST_S + 35).length).toBeGreaterThan(40);
   return {
     ...run,
-    backAt: Math.max(run.first('txn.committed', LOST_S + 5).s, ...troubles.map(({ s }) => s)),
+    backAt: Math.max(run.first('txn.committed', LOST_S + 5).s, ...faults.map(({ s }) => s)),
   };
 }
 

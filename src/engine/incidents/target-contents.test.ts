@@ -118,7 +118,7 @@ test("a new writer that reuses the newest file's number is caught, although the 
 });
 
 test('a former writer’s transaction that lands late is reported with the money lost, also after a seek (ticdc#1882)', () => {
-  const trouble = [
+  const faults = [
     // BEGIN is delayed, so the former writer has no row locks that would make its successor wait.
     'at=1.8s fault id=far fault=slow-link from=capture-a to=mysql-1 ways=one addUs=7s',
     'at=3s heal id=far',
@@ -127,7 +127,7 @@ test('a former writer’s transaction that lands late is reported with the money
   ];
   const set = ['untilUs=11s', 'stopWhenDrained=false', 'workload[0].endAtUs=4s'];
   // A capture that notices the loss of its session sends no more statements.
-  const engine = engineOf(bank([MYSQL], trouble, set, ['R-SUICIDE']), true);
+  const engine = engineOf(bank([MYSQL], faults, set, ['R-SUICIDE']), true);
   engine.advance(11 * SECOND_US);
   const { ok, checks, incidents } = engine.report();
   const balances = engine.frame().targets[0]?.balances;

@@ -148,7 +148,7 @@ export class WaitCauseLog {
     const [previous, { now }] = [this.sampledAt, run.world];
     if (now <= previous) return;
     this.sampledAt = now;
-    const at = new CauseSearchContext(run);
+    const ctx = new CauseSearchContext(run);
     // An outage is noticed only after a while, so its first cause is dated back to the outage's start.
     const noteOutage = (track: WaitCauseTrack, cause: Cause) =>
       track.note(cause, previous, now, Math.min(previous, track.endedAt));
@@ -157,8 +157,8 @@ export class WaitCauseLog {
         track.note(cause, previous, now, Math.max(track.endedAt, Math.min(previous, now - excessUs)));
     };
 
-    for (const { cause } of writeWaitCauses(at)) noteOutage(this.track('writes', ''), cause);
-    for (const { reader, cause } of hasReadWorkloads(run.scenario) ? readClientWaitCauses(at) : [])
+    for (const { cause } of writeWaitCauses(ctx)) noteOutage(this.track('writes', ''), cause);
+    for (const { reader, cause } of hasReadWorkloads(run.scenario) ? readClientWaitCauses(ctx) : [])
       noteOutage(this.track('reader', reader), cause);
     for (const [id, { ageUs }] of changefeedLags(run)) {
       const [track, log] = [this.track('changefeed', id), meter.changefeeds.get(id)];
@@ -166,7 +166,7 @@ export class WaitCauseLog {
       const isRaised = excessUs > JITTER_US;
       // Also look for a cause while a fault is active: a stop upstream raises the lag only after the checkpoint has passed what was already
       // in flight.
-      const found = isRaised || at.isDisturbed ? changefeedObstacle(id, at) : null;
+      const found = isRaised || ctx.isDisturbed ? changefeedObstacle(id, ctx) : null;
       if (found !== null && (isRaised || blocksAllProgress(found)))
         noteLag(track, causeOfObstacle(found, 0), excessUs);
       if (log !== undefined)
@@ -174,19 +174,19 @@ export class WaitCauseLog {
           log,
           previous,
           now,
-          changefeedLagLimitUs(id, at),
+          changefeedLagLimitUs(id, ctx),
           run.scenario.config.cdc.minTsIntervalUs,
         );
     }
     for (const view of viewPositionsOf(run)) {
       const [track, log] = [this.track('view', view.id), meter.views.get(view.id)];
-      noteLag(track, viewLagCause(view, at), (view.ageUs ?? 0) - track.usualUs(now));
+      noteLag(track, viewLagCause(view, ctx), (view.ageUs ?? 0) - track.usualUs(now));
       if (log !== undefined)
         track.notePeaks(
           log,
           previous,
           now,
-          changefeedLagLimitUs(view.changefeed, at) + 2 * view.stepUs,
+          changefeedLagLimitUs(view.changefeed, ctx) + 2 * view.stepUs,
           view.stepUs,
         );
     }

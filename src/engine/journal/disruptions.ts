@@ -187,8 +187,8 @@ function mainOf(causes: readonly DisruptionCause[], earliest?: DisruptionCause):
  * that is cut off.
  */
 function isAmong(cause: Said, other: Said): boolean {
-  const told = failuresOf(other);
-  return failuresOf(cause).every((each) => told.includes(each));
+  const failures = failuresOf(other);
+  return failuresOf(cause).every((each) => failures.includes(each));
 }
 
 function failuresOf(cause: Said): string[] {

@@ -25,8 +25,8 @@ function deliveredOf(...batches: Delivery[]): RecentRaftBatches {
 /** Delivers `count` batches, each with one append for the Region that `regionOf` returns for its number. */
 const appends = (count: number, regionOf: (seq: number) => number) =>
   deliveredOf(...Array.from({ length: count }, (_, seq) => fakeRaftBatch(seq, WAY, [regionOf(seq), APPEND])));
-const seqsIn = (delivered: RecentRaftBatches, after = -1, favourite = 0) =>
-  delivered.since(after, favourite).map(({ seq }) => seq);
+const seqsIn = (delivered: RecentRaftBatches, after = -1, preferred = 0) =>
+  delivered.since(after, preferred).map(({ seq }) => seq);
 
 test('it lists the Raft messages that ended after a moment, oldest first', () => {
   const other = { ...fakeRaftBatch(3, WAY), message: { kind: 'pd.tso', bytes: 0 } };

@@ -19,16 +19,16 @@ const ROWS_MAX = 400;
  */
 export class RecentRaftBatches {
   private readonly batches: Delivery[] = [];
-  private readonly prospects: DeliveryForecast[] = [];
+  private readonly forecasts: DeliveryForecast[] = [];
   private readonly refused: (readonly RegionRaftMessage[])[] = [];
   private count = 0;
 
   /** Records a batch. Call before the receiver handles it. */
-  note(delivery: Delivery, prospect: DeliveryForecast, world: World): void {
+  note(delivery: Delivery, forecast: DeliveryForecast, world: World): void {
     if (delivery.message.kind !== 'raft.batch') return;
     const slot = this.count++ % BATCHES_KEPT;
     this.batches[slot] = delivery;
-    this.prospects[slot] = prospect;
+    this.forecasts[slot] = forecast;
     let refused: readonly RegionRaftMessage[] = SHARED_EMPTY_LIST;
     for (const item of (delivery.message as RaftBatch).items)
       if (isRaftMessageRejected(item, delivery.to, world)) refused = appendedTo(refused, item);
@@ -61,20 +61,20 @@ export class RecentRaftBatches {
 
   /**
    * Returns the newest stored Raft messages that were delivered, held up or dropped after `after`, oldest first. Their number is limited
-   * per Region and overall; the Region `favourite` is exempt from the overall limit.
+   * per Region and overall; the Region `preferred` is exempt from the overall limit.
    */
-  since(after: SimTime, favourite: RegionId): RaftMessageRow[] {
+  since(after: SimTime, preferred: RegionId): RaftMessageRow[] {
     const rows: RaftMessageRow[] = [];
     const taken = new Map<RegionId, number>();
     for (let i = this.count - 1; i >= Math.max(0, this.count - BATCHES_KEPT); i--) {
       const { seq, from, to, sentAt, dueAt, message } = this.batches[i % BATCHES_KEPT] as Delivery;
       if (dueAt <= after) break;
-      const marks = messageDeliveryFlags(this.prospects[i % BATCHES_KEPT] as DeliveryForecast);
+      const marks = messageDeliveryFlags(this.forecasts[i % BATCHES_KEPT] as DeliveryForecast);
       const refused = new Set(this.refused[i % BATCHES_KEPT]);
       for (const item of (message as RaftBatch).items) {
         const { region, message: raft } = item;
         const count = taken.get(region) ?? 0;
-        if (count >= ROWS_PER_REGION || (rows.length >= ROWS_MAX && region !== favourite)) continue;
+        if (count >= ROWS_PER_REGION || (rows.length >= ROWS_MAX && region !== preferred)) continue;
         taken.set(region, count + 1);
         rows.push({
           seq,

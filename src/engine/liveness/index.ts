@@ -27,55 +27,61 @@ export interface PendingRecoveryCheck {
   readonly steps: number;
   readonly steppedAt: SimTime;
   /** This long without progress counts as a hang. */
-  readonly patienceUs: number;
+  readonly timeoutUs: number;
 }
 
-export function beginRecoveryCheck({ scenario, world, standing, progress }: ActionContext): void {
+export function beginRecoveryCheck({ scenario, world, commandState, progress }: ActionContext): void {
   // Send no probe requests after a disaster, since its recovery sends its own. Send no probe writes after a switchover, since the former
   // upstream cluster accepts none.
-  const regions = standing.lost ? [] : [...pdOf(world).state.regions()];
-  const mayWrite = (standing.failover?.switched ?? null) === null;
+  const regions = commandState.lost ? [] : [...pdOf(world).state.regions()];
+  const mayWrite = (commandState.failover?.switched ?? null) === null;
   const probes = regions.flatMap(({ region }) => [
     ...readProbesOf(region, progress.keysWritten),
     ...regionProbes(region, scenario, mayWrite),
   ]);
   // Allow for exponential backoffs before declaring a hang. A backoff is at most as long as the failure before it, and hence as the run so
   // far.
-  const patienceUs = Math.max(noProgressTimeoutUs(scenario), Math.min(world.now, BACKOFF_MAX_US));
-  standing.demand = { probes, steps: -1, steppedAt: world.now, patienceUs };
+  const timeoutUs = Math.max(noProgressTimeoutUs(scenario), Math.min(world.now, BACKOFF_MAX_US));
+  commandState.recoveryCheck = { probes, steps: -1, steppedAt: world.now, timeoutUs };
   send(probes, world);
 }
 
-export function dropAnsweredProbes(demand: PendingRecoveryCheck, event: TraceEvent): PendingRecoveryCheck {
-  return demand.probes.some((probe) => answersProbe(event, probe))
-    ? { ...demand, probes: demand.probes.filter((probe) => !answersProbe(event, probe)) }
-    : demand;
+export function dropAnsweredProbes(
+  recoveryCheck: PendingRecoveryCheck,
+  event: TraceEvent,
+): PendingRecoveryCheck {
+  return recoveryCheck.probes.some((probe) => answersProbe(event, probe))
+    ? { ...recoveryCheck, probes: recoveryCheck.probes.filter((probe) => !answersProbe(event, probe)) }
+    : recoveryCheck;
 }
 
 /**
  * Judges whether the cluster has recovered; call at each sample. Returns null once the verdict, recovered or stuck, is traced. A run that
  * is slow but makes progress has no verdict yet.
  */
-export function judgeRecoveryCheck(demand: PendingRecoveryCheck, run: Run): PendingRecoveryCheck | null {
-  const { world, conductor, watch } = run;
-  const why = whyNotRecovered(demand, run);
+export function judgeRecoveryCheck(
+  recoveryCheck: PendingRecoveryCheck,
+  run: Run,
+): PendingRecoveryCheck | null {
+  const { world, schedule, watch } = run;
+  const why = whyNotRecovered(recoveryCheck, run);
   // Applied entries count as progress, since a replica that is far behind may take long to catch up.
   const steps =
     watch.progress.steps + (why?.[0] === 'replicas-differ.region' ? sumOfAppliedIndexes(why[1], world) : 0);
   // A rolling restart may legitimately wait a minute for each store whose leaders cannot leave.
   const isProgressing =
-    steps !== demand.steps ||
-    conductor.rolling !== null ||
+    steps !== recoveryCheck.steps ||
+    schedule.rolling !== null ||
     (why?.[0] === 'not-drained.request' && isAsleep(run));
-  if (why === null || (!isProgressing && world.now - demand.steppedAt >= demand.patienceUs)) {
+  if (why === null || (!isProgressing && world.now - recoveryCheck.steppedAt >= recoveryCheck.timeoutUs)) {
     const region = why?.[0] === 'not-drained.region' || why?.[0] === 'replicas-differ.region' ? why[1] : 0;
     world.trace('', why === null ? { kind: 'run.recovered' } : { kind: 'run.stuck', says: why, region });
     return null;
   }
   const client = world.process(FIRST_CLIENT_ID);
   if (client.health === 'up' && clientActor(client).totals().inFlight === 0)
-    world.external(() => send(demand.probes, world));
-  return isProgressing ? { ...demand, steps, steppedAt: world.now } : demand;
+    world.external(() => send(recoveryCheck.probes, world));
+  return isProgressing ? { ...recoveryCheck, steps, steppedAt: world.now } : recoveryCheck;
 }
 
 /** True if a workload has not begun, or is in a long pause. */
@@ -101,9 +107,9 @@ function send(probes: readonly LivenessProbe[], world: World): void {
 }
 
 function whyNotRecovered({ probes: [probe] }: PendingRecoveryCheck, run: Run): ViolationStatement | null {
-  const { world, conductor, watch } = run;
+  const { world, schedule, watch } = run;
   if (isIdleApartFromCommands(run)) {
-    const [unequal] = conductor.lost ? [] : regionsWithUnequalReplicas(world);
+    const [unequal] = schedule.lost ? [] : regionsWithUnequalReplicas(world);
     if (unequal === undefined) return leakIn(run);
     const unhealed = unhealedIn(run);
     return unhealed === undefined ? ['replicas-differ.region', unequal] : ['not-drained.unhealed', unhealed];
@@ -111,28 +117,28 @@ function whyNotRecovered({ probes: [probe] }: PendingRecoveryCheck, run: Run): V
   const unhealed = unhealedIn(run);
   if (unhealed !== undefined) return ['not-drained.unhealed', unhealed];
   if (probe !== undefined) return ['not-drained.region', probe.region];
-  if (conductor.lost) return ['not-drained.recovery'];
+  if (schedule.lost) return ['not-drained.recovery'];
   const { behind } = watch.progress;
   if (behind !== undefined) return ['not-drained.delivery', behind];
-  if (isRecovering(conductor.failover, world)) return ['not-drained.recovery'];
-  return [conductor.orders.isBusy ? 'not-drained.order' : 'not-drained.request'];
+  if (isRecovering(schedule.failover, world)) return ['not-drained.recovery'];
+  return [schedule.orders.isBusy ? 'not-drained.order' : 'not-drained.request'];
 }
 
-function leakIn({ world, conductor }: Run): ViolationStatement | null {
+function leakIn({ world, schedule }: Run): ViolationStatement | null {
   const stores = [...world.allProcesses()].filter((process) => isStore(process) && process.health === 'up');
-  const holder = conductor.lost ? undefined : stores.find((store) => storeActor(store).holdsResources);
+  const holder = schedule.lost ? undefined : stores.find((store) => storeActor(store).holdsResources);
   return holder === undefined ? null : ['not-drained.leak', holder.id];
 }
 
 /** Returns the id of a fault, process or changefeed that a command could still heal, restart or resume. */
-function unhealedIn({ world, conductor }: Run): string | undefined {
-  if (conductor.lost) return conductor.faults[0]?.id;
+function unhealedIn({ world, schedule }: Run): string | undefined {
+  if (schedule.lost) return schedule.faults[0]?.id;
   const away = [...world.allProcesses()].find(
     (process) => process.health !== 'up' && hasDisk(process) && !isStoreDeclaredFailed(process.id, world),
   );
   return (
-    conductor.faults[0]?.id ??
+    schedule.faults[0]?.id ??
     away?.id ??
-    [...conductor.changefeeds].find((id) => stateOfChangefeed(id, world) === 'stopped')
+    [...schedule.changefeeds].find((id) => stateOfChangefeed(id, world) === 'stopped')
   );
 }

@@ -42,7 +42,7 @@ export class PairedRunComparison {
   private constructor(
     private readonly runs: readonly [a: Run, b: Run],
     private readonly until: SimTime,
-    private readonly harm: readonly Effect[],
+    private readonly checkEffects: readonly Effect[],
   ) {
     this.work = this.compare();
   }
@@ -50,7 +50,7 @@ export class PairedRunComparison {
   /** Starts a comparison. Fails if a cluster cannot be built. */
   static of(a: ComparedRun, b: ComparedRun): Result<PairedRunComparison> {
     const until = Math.round(Math.max(a.outcome.atMs, b.outcome.atMs) * US_PER_MS);
-    const harm = checkResultDifferences(
+    const checkEffects = checkResultDifferences(
       { checks: a.checks, lost: a.outcome.lost },
       { checks: b.checks, lost: b.outcome.lost },
     );
@@ -58,7 +58,7 @@ export class PairedRunComparison {
       startRun({ ...scenario, untilUs: until, stopWhenDrained: false, beats: [] }, false);
     const [first, second] = [start(a), start(b)];
     if (!first.ok) return first;
-    return second.ok ? ok(new PairedRunComparison([first.value, second.value], until, harm)) : second;
+    return second.ok ? ok(new PairedRunComparison([first.value, second.value], until, checkEffects)) : second;
   }
 
   /** Handles about `itemsMax` items. Returns true once the comparison is done. */
@@ -66,7 +66,7 @@ export class PairedRunComparison {
     this.itemsMax = itemsMax;
     const step = this.effects === null ? this.work.next() : null;
     if (step?.done === true)
-      this.effects = [...this.harm, ...withFailedWritesDifference(step.value, this.figures)];
+      this.effects = [...this.checkEffects, ...withFailedWritesDifference(step.value, this.figures)];
     return this.effects !== null;
   }
 
@@ -78,7 +78,7 @@ export class PairedRunComparison {
     if (from > 0) {
       while (a.advance(from - 1, this.itemsMax) >= this.itemsMax) yield;
     }
-    const waitsUs = Math.max(a.watch.patience.waitsUs, b.watch.patience.waitsUs);
+    const waitsUs = Math.max(a.watch.thresholds.waitsUs, b.watch.thresholds.waitsUs);
     let left: readonly Effect[] = [];
     for (let pair = 0; pair < RUN_PAIRS_TO_CONFIRM && (pair === 0 || left.length > 0); pair++) {
       const other = Object.assign((from > 0 ? a : b).clone(), { scenario: b.scenario });

@@ -147,12 +147,12 @@ test('the second cluster is compared once its own changefeed has caught up', () 
 });
 
 test('a target that has missed a change is not said to have all, even once its keys are right again', () => {
-  const toldWith = (off: readonly string[]) => {
+  const statementsWith = (off: readonly string[]) => {
     const story = storyOf('stale-leader', { rules: { off }, workload: [], stopOnViolation: false });
     const { outcome } = playToEnd(story, ['5s put key=a value=lost', '10s put key=a value=new']).report();
     expect(outcome).toMatchObject({ atRest: true, delivery: [{ lacking: 0, wrong: 0 }] });
     return outcomeInEnglish(outcome);
   };
-  expect(toldWith([])).toContain('has every change');
-  expect(toldWith(['R-CHECK-LEADER'])).not.toContain('has every change');
+  expect(statementsWith([])).toContain('has every change');
+  expect(statementsWith(['R-CHECK-LEADER'])).not.toContain('has every change');
 });

@@ -37,9 +37,9 @@ const UNTROUBLED = { sinceMs: null, why: null, restarts: 0 } as const;
 export function changefeedAndViewStates(
   run: Run,
   { arrivals, caveats }: SinkTargetCheckResults,
-  at = new CauseSearchContext(run),
+  ctx = new CauseSearchContext(run),
 ): Delivery[] {
-  const changefeeds = [...run.conductor.askedAt.keys()].map((id): Delivery => {
+  const changefeeds = [...run.schedule.askedAt.keys()].map((id): Delivery => {
     const arrival = arrivals.find(({ changefeed }) => changefeed === id);
     const lag = changefeedLagUs(run, id);
     const starting = lag !== null && run.watch.positions.checkpointOf(id) === TS_ZERO;
@@ -48,7 +48,7 @@ export function changefeedAndViewStates(
     // the target gets nothing.
     const overtakenUs = overtaken === undefined ? 0 : tsLagUs(pdTimeUs(run.world), overtaken.oldestTs);
     const waitUs = Math.max(lag ?? 0, overtakenUs);
-    const cause = lag === null ? null : changefeedLagCause(id, waitUs, at);
+    const cause = lag === null ? null : changefeedLagCause(id, waitUs, ctx);
     const lacking = arrival?.lacking ?? null;
     return {
       ...{
@@ -61,19 +61,19 @@ export function changefeedAndViewStates(
       },
       // Changes after a finished changefeed's target ts do not count as missing.
       lacking: lacking !== null && endOf(run, id) === 'finished' ? (arrival?.wrong ?? 0) : lacking,
-      wrong: run.conductor.lost ? 0 : (arrival?.wrong ?? 0),
+      wrong: run.schedule.lost ? 0 : (arrival?.wrong ?? 0),
       ...(lag === null || overtaken === undefined ? {} : { overtaken: overtaken.keys }),
       ...(wrongTables.length === 0 ? {} : { wrongTables }),
       ...{ lost: lostBy(id, targetOf(run, id), caveats), target: targetOf(run, id) },
     };
   });
-  return [...changefeeds, ...viewPositionsOf(run).map((view) => viewDelivery(run, view, at))];
+  return [...changefeeds, ...viewPositionsOf(run).map((view) => viewDelivery(run, view, ctx))];
 }
 
 /** Returns the checkpoint and lag of every changefeed that has not ended. Needs no checks, so it works on copies of a run too. */
 export function changefeedLags(run: Run): Map<ChangefeedId, TsWithAge> {
   const lags = new Map<ChangefeedId, TsWithAge>();
-  for (const id of run.conductor.askedAt.keys()) {
+  for (const id of run.schedule.askedAt.keys()) {
     const ageUs = changefeedLagUs(run, id);
     if (ageUs !== null) lags.set(id, { ts: run.watch.positions.checkpointOf(id), ageUs });
   }
@@ -92,12 +92,12 @@ export function viewLags(run: Run): Map<string, TsWithAge> {
  */
 export function changefeedLagUs(run: Run, id: ChangefeedId): number | null {
   if (endOf(run, id) !== null) return null;
-  const { world, watch, conductor } = run;
+  const { world, watch, schedule } = run;
   const position = watch.positions.changefeeds.get(id);
   if (position === undefined || physicalMs(position.checkpoint) === 0) {
     // The first checkpoint is the start ts (tiflow: cdc/owner/owner.go).
     const startTs = infoOfChangefeed(id, world)?.startTs;
-    const ageUs = world.now - (conductor.askedAt.get(id) ?? 0);
+    const ageUs = world.now - (schedule.askedAt.get(id) ?? 0);
     return typeof startTs === 'number' ? Math.max(ageUs, tsLagUs(pdTimeUs(world), startTs)) : ageUs;
   }
   const us = tsLagUs(pdTimeUs(world), position.checkpoint);
@@ -112,10 +112,10 @@ export function isCheckpointOverdue(run: Run, id: ChangefeedId): boolean {
   return run.world.now - position.movedAt > usualCheckpointPeriodUs(position) + OVERDUE_US;
 }
 
-function endOf({ conductor, watch }: Run, id: ChangefeedId): 'finished' | 'removed' | 'lost' | null {
-  if (!conductor.changefeeds.has(id)) return 'removed';
+function endOf({ schedule, watch }: Run, id: ChangefeedId): 'finished' | 'removed' | 'lost' | null {
+  if (!schedule.changefeeds.has(id)) return 'removed';
   if (watch.positions.conditions.get(id)?.state === 'finished') return 'finished';
-  return conductor.lost ? 'lost' : null;
+  return schedule.lost ? 'lost' : null;
 }
 
 function conditionOf(
@@ -132,10 +132,10 @@ function conditionOf(
   const condition = conditions.get(id);
   if (condition !== undefined && condition.state !== 'normal' && condition.state !== 'removed') {
     const { state, reason, error, since, restarts } = condition;
-    const trouble = { sinceMs: since / US_PER_MS, restarts };
-    if (isChangefeedErrorState(state)) return { state: 'behind', ...trouble, why: error ?? reason };
-    if (state !== 'failed') return { state: 'stopped', ...trouble, why: reason };
-    return { state, ...trouble, why: error === null ? reason : ['delivery.gave-up', reason, error] };
+    const stall = { sinceMs: since / US_PER_MS, restarts };
+    if (isChangefeedErrorState(state)) return { state: 'behind', ...stall, why: error ?? reason };
+    if (state !== 'failed') return { state: 'stopped', ...stall, why: reason };
+    return { state, ...stall, why: error === null ? reason : ['delivery.gave-up', reason, error] };
   }
   if (cause === null || !isLate || !lacksSomething(run, position?.checkpoint ?? TS_ZERO))
     return { state: 'following', ...UNTROUBLED };
@@ -143,7 +143,7 @@ function conditionOf(
 }
 
 function isOverdue({ watch }: Run, lag: number, stepUs: number): boolean {
-  return lag > watch.patience.lagUs + 2 * stepUs;
+  return lag > watch.thresholds.lagUs + 2 * stepUs;
 }
 
 function lacksSomething({ watch }: Run, upTo: Ts): boolean {
@@ -193,7 +193,7 @@ function viewLagUs({ world, watch }: Run, { path, ageUs }: ViewPosition): number
   return ageUs ?? world.now - (watch.positions.viewsDefinedAt.get(path) ?? 0);
 }
 
-function viewDelivery(run: Run, view: ViewPosition, at: CauseSearchContext): Delivery {
+function viewDelivery(run: Run, view: ViewPosition, ctx: CauseSearchContext): Delivery {
   const { id, ageUs, visibleTs, stepUs, changefeed } = view;
   const lag = viewLagUs(run, view);
   const entry: Omit<Delivery, 'cause'> = {
@@ -212,7 +212,7 @@ function viewDelivery(run: Run, view: ViewPosition, at: CauseSearchContext): Del
   if (view.isTruncated) return halted('failed', must(view.heldBy().at(-1), 'why a view is truncated'));
   if (endOf(run, changefeed) === 'removed') return halted('stopped', ['delivery.source-removed', changefeed]);
   if (!view.canReadSource) return halted('stopped', ['delivery.source-unreadable', changefeed]);
-  const cause = viewLagCause(view, at);
+  const cause = viewLagCause(view, ctx);
   const isBehind = cause !== null && isOverdue(run, lag, stepUs) && lacksSomething(run, visibleTs);
   return isBehind ? { ...entry, state: 'behind', why: cause.says, cause } : { ...entry, cause };
 }

@@ -25,13 +25,13 @@ export function isIdleWithNoCommandsLeft(run: Run): boolean {
 
 /** True if the run is idle except for commands still to come. After a disaster, only the recovery has to end. */
 export function isIdleApartFromCommands(run: Run): boolean {
-  const { conductor, world } = run;
-  return conductor.lost ? !isRecovering(conductor.failover, world) : isQuiet(run);
+  const { schedule, world } = run;
+  return schedule.lost ? !isRecovering(schedule.failover, world) : isQuiet(run);
 }
 
 /** Returns the run's updated idle state. `expectsCommands` means that the caller will add commands, so the run must not drain yet. */
 export function nextIdleState(before: IdleState, run: Run, expectsCommands: boolean): IdleState {
-  if (before.drained || run.conductor.lost || !run.watch.progress.workloadsFinished || !isQuiet(run))
+  if (before.drained || run.schedule.lost || !run.watch.progress.workloadsFinished || !isQuiet(run))
     return before;
   const { now } = run.world;
   return {
@@ -46,33 +46,33 @@ export function nextIdleState(before: IdleState, run: Run, expectsCommands: bool
  * after a disaster.
  */
 export function targetHasAllWrites(run: Run, changefeed: ChangefeedId): boolean {
-  const { watch, conductor, world } = run;
-  const { progress, sinks, patience } = watch;
-  if (conductor.lost || !progress.workloadsFinished || !progress.haveWritesEnded) return false;
+  const { watch, schedule, world } = run;
+  const { progress, sinks, thresholds } = watch;
+  if (schedule.lost || !progress.workloadsFinished || !progress.haveWritesEnded) return false;
   const isIntoCluster = (id: ChangefeedId) => writesToTikv(sinks.get(id) || DEFAULT_SINK);
-  const writers = isIntoCluster(changefeed) ? [...conductor.changefeeds].filter(isIntoCluster) : [changefeed];
+  const writers = isIntoCluster(changefeed) ? [...schedule.changefeeds].filter(isIntoCluster) : [changefeed];
   return (
     writers.includes(changefeed) &&
     writers.every((id) => progress.hasCaughtUp(id)) &&
-    !conductor.orders.isBusy &&
-    !isRecovering(conductor.failover, world) &&
-    !hasRequestsInFlight(world, patience.waitsUs)
+    !schedule.orders.isBusy &&
+    !isRecovering(schedule.failover, world) &&
+    !hasRequestsInFlight(world, thresholds.waitsUs)
   );
 }
 
-function isQuiet({ watch: { progress, patience }, conductor, world }: Run): boolean {
+function isQuiet({ watch: { progress, thresholds }, schedule, world }: Run): boolean {
   return (
     progress.haveWritesEnded &&
     progress.isDelivered &&
-    conductor.rolling === null &&
-    (conductor.demand?.probes.length ?? 0) === 0 &&
-    !conductor.orders.isBusy &&
-    !isRecovering(conductor.failover, world) &&
-    !hasRequestsInFlight(world, patience.waitsUs)
+    schedule.rolling === null &&
+    (schedule.recoveryCheck?.probes.length ?? 0) === 0 &&
+    !schedule.orders.isBusy &&
+    !isRecovering(schedule.failover, world) &&
+    !hasRequestsInFlight(world, thresholds.waitsUs)
   );
 }
 
-function hasCommandsLeft({ scenario, conductor }: Run): boolean {
-  const next = scenario.commands[conductor.executed];
+function hasCommandsLeft({ scenario, schedule }: Run): boolean {
+  const next = scenario.commands[schedule.executed];
   return next !== undefined && next.at <= scenario.untilUs && keepsRunFromFinishing(next);
 }

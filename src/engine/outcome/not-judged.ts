@@ -14,35 +14,35 @@ export const NOT_IDLE_CAVEAT = ofRun('rest', ['unjudged.rest']);
  * Returns a run's caveats: the data damage that the user's actions caused, and everything that was not judged, whether by a check or
  * because the run did not get far enough.
  */
-export function caveatsOf(run: Run, standing: CheckResults, delivery: readonly Delivery[]): Caveat[] {
+export function caveatsOf(run: Run, checkResults: CheckResults, delivery: readonly Delivery[]): Caveat[] {
   const hasEnded = run.state !== 'running';
   // Report stuck changefeeds only once the run has ended: under load a changefeed is always a little behind.
   const stuck = hasEnded
     ? delivery.filter((each) => each.kind === 'changefeed' && isDeliveryStuck(each))
     : [];
-  const ofChecks = standing.caveats.filter(
+  const ofChecks = checkResults.caveats.filter(
     ({ unfinishedBy }) => unfinishedBy === undefined || stuck.some(({ id }) => id === unfinishedBy),
   );
-  const isIdle = run.world.now === 0 || standing.checks.every(({ evaluations }) => evaluations === 0);
+  const isIdle = run.world.now === 0 || checkResults.checks.every(({ evaluations }) => evaluations === 0);
   return [
     ...stoppedEarly(run),
-    ...unfinishedRecovery(run, standing),
+    ...unfinishedRecovery(run, checkResults),
     ...(isIdle ? [ofRun('idle', ['unjudged.idle'])] : []),
     ...ofChecks,
     ...stuck.flatMap(uncompared),
-    ...(run.state === 'ended' && owesRest(run) ? [NOT_IDLE_CAVEAT] : []),
+    ...(run.state === 'ended' && hasYetToDrain(run) ? [NOT_IDLE_CAVEAT] : []),
   ];
 }
 
-function owesRest({ scenario, conductor, atRest }: Run): boolean {
-  return (scenario.stopWhenDrained || conductor.demand !== null) && !atRest && !conductor.isContinued;
+function hasYetToDrain({ scenario, schedule, atRest }: Run): boolean {
+  return (scenario.stopWhenDrained || schedule.recoveryCheck !== null) && !atRest && !schedule.isContinued;
 }
 
 /** Returns the caveats of a run that the memory budget stopped. A run that a violation stopped has been judged, and needs none. */
-function stoppedEarly({ state, scenario, world, conductor }: Run): Caveat[] {
+function stoppedEarly({ state, scenario, world, schedule }: Run): Caveat[] {
   if (state !== 'full') return [];
   const memory = ofRun('memory', ['unjudged.memory', world.now, scenario.untilUs]);
-  const left = scenario.commands.slice(conductor.executed).filter(({ at }) => at <= scenario.untilUs);
+  const left = scenario.commands.slice(schedule.executed).filter(({ at }) => at <= scenario.untilUs);
   if (left[0] === undefined) return [memory];
   return [
     memory,
@@ -50,24 +50,24 @@ function stoppedEarly({ state, scenario, world, conductor }: Run): Caveat[] {
   ];
 }
 
-function unfinishedRecovery(run: Run, standing: CheckResults): Caveat[] {
-  const says = whyNotRecovered(run, standing);
+function unfinishedRecovery(run: Run, checkResults: CheckResults): Caveat[] {
+  const says = whyNotRecovered(run, checkResults);
   return says === null ? [] : [ofRun('recovery', says)];
 }
 
 function whyNotRecovered(
-  { state, world, conductor, watch }: Run,
-  standing: CheckResults,
+  { state, world, schedule, watch }: Run,
+  checkResults: CheckResults,
 ): CaveatStatement | null {
-  const isAtWork = isRecovering(conductor.failover, world);
-  if (standing.gaveUp !== null && !isAtWork) return ['unjudged.gave-up', standing.gaveUp];
-  const refused = conductor.refusals.findLast(({ action }) => RECOVERIES.includes(action.do));
-  const hasRecovered = (standing.recovery?.rtoMs ?? null) !== null;
+  const isAtWork = isRecovering(schedule.failover, world);
+  if (checkResults.gaveUp !== null && !isAtWork) return ['unjudged.gave-up', checkResults.gaveUp];
+  const refused = schedule.refusals.findLast(({ action }) => RECOVERIES.includes(action.do));
+  const hasRecovered = (checkResults.recovery?.rtoMs ?? null) !== null;
   if (refused !== undefined && !hasRecovered && !isAtWork)
     return ['unjudged.refused', refused.action.do, refused.reason];
   if (state === 'running' || state === 'violated') return null;
   if (isAtWork) return ['unjudged.recovering'];
-  if (standing.isRecoveringUnsafely) return ['unjudged.unsafe-recovery'];
+  if (checkResults.isRecoveringUnsafely) return ['unjudged.unsafe-recovery'];
   return watch.rehearsal === null || watch.rehearsal.state === 'done' ? null : ['unjudged.rehearsal'];
 }
 

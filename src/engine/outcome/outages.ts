@@ -148,14 +148,14 @@ export class RegionOutageTracker {
     const isOver = ({ region, until }: Outage) => until === null && !this.stops.has(region);
     if (this.all.some(isOver))
       this.all = this.all.map((each) => (isOver(each) ? { ...each, until: now } : each));
-    const news = [...this.stops.values()]
+    const pending = [...this.stops.values()]
       .filter(({ region, isOutage }) => isOutage && before.get(region.id)?.isOutage !== true)
       .slice(0, OUTAGES_MAX - this.all.length)
       .map(({ region, since, cause }) => ({
         ...{ region: region.id, since, until: null },
         ...{ hasMajority: cause !== 'no-majority', noticedAt: now },
       }));
-    if (news.length > 0) this.all = [...this.all, ...news];
+    if (pending.length > 0) this.all = [...this.all, ...pending];
   }
 }
 

@@ -24,13 +24,13 @@ const AT_WORK: readonly string[] = ['no.operator-end', 'no.rolling-end'];
 /** Returns how a run has gone so far, with the full caveats. Both the frame and the report use this function. */
 export function outcomeOf(
   run: Run,
-  standing: CheckResults,
-  at = new CauseSearchContext(run),
+  checkResults: CheckResults,
+  ctx = new CauseSearchContext(run),
 ): { outcome: Outcome; caveats: readonly Caveat[] } {
-  const delivery = changefeedAndViewStates(run, standing, at);
-  const caveats = caveatsOf(run, standing, delivery);
-  const violated = standing.checks.filter(({ violations }) => violations > 0);
-  const judged = standing.checks.filter(({ evaluations }) => evaluations > 0);
+  const delivery = changefeedAndViewStates(run, checkResults, ctx);
+  const caveats = caveatsOf(run, checkResults, delivery);
+  const violated = checkResults.checks.filter(({ violations }) => violations > 0);
+  const judged = checkResults.checks.filter(({ evaluations }) => evaluations > 0);
   const excused = judged
     .filter(
       ({ id, violations }) =>
@@ -47,16 +47,16 @@ export function outcomeOf(
       noticed: violated.filter(({ noticeable }) => noticeable).map(({ id }) => id),
       ...(excused.length > 0 && { excused }),
     },
-    service: { ...service, gaps, waits: writeWaitCauses(at), lost: lostWriteCount(caveats) },
-    ...(hasReadWorkloads(run.scenario) && { reads: readsOutcome(run, at) }),
+    service: { ...service, gaps, waits: writeWaitCauses(ctx), lost: lostWriteCount(caveats) },
+    ...(hasReadWorkloads(run.scenario) && { reads: readsOutcome(run, ctx) }),
     delivery,
     lost: lostChangeCount(caveats),
     damage: caveats.filter(({ kind }) => kind === 'damage').map(({ says }) => says),
     notJudged: caveats
       .filter(({ kind }) => kind === 'not-judged')
       .map(({ why = 'check', says }) => ({ why, says })),
-    notCarriedOut: notCarriedOut(run, at),
-    discouraged: run.conductor.discouraged.map(({ action, reason }) => ({
+    notCarriedOut: notCarriedOut(run, ctx),
+    discouraged: run.schedule.discouraged.map(({ action, reason }) => ({
       says: actionStatement(action),
       why: reason,
     })),
@@ -66,33 +66,31 @@ export function outcomeOf(
 }
 
 function notCarriedOut(
-  { conductor, scenario, world, state, watch }: Run,
+  { schedule, scenario, world, state, watch }: Run,
   present: CauseSearchContext,
 ): UnfulfilledCommand[] {
-  return conductor.orders
-    .unfinished(conductor.situation(scenario, world))
-    .flatMap(({ at, order, ...each }) => {
-      const ageUs = world.now - at;
-      const mayHaveCause = each.state === 'waiting' || each.why[0] === 'cancel.timed-out';
-      const found =
-        mayHaveCause && ageUs > readOutageThresholdUs(watch.patience.waitsUs)
-          ? adminOrderObstacle(order, present)
-          : null;
-      // A transfer of leadership copies nothing, so it has no reason to take long.
-      const isTransfer = order[0] === 'operator' && order[2].type === 'transfer-leader';
-      const isLate =
-        blocksAllProgress(found) || (ageUs > LATE_US && (isTransfer || !AT_WORK.includes(each.why[0])));
-      const hasCause =
-        each.state === 'waiting'
-          ? isLate && (found !== null || !isTransfer)
-          : blocksAllProgress(found) && (found?.since ?? Infinity) <= at + LATE_US;
-      if (each.state === 'waiting' && state === 'running' && !isLate) return [];
-      return {
-        ...each,
-        atMs: at / US_PER_MS,
-        cause: hasCause ? causeOfObstacle(found, at) : null,
-      };
-    });
+  return schedule.orders.unfinished(schedule.situation(scenario, world)).flatMap(({ at, order, ...each }) => {
+    const ageUs = world.now - at;
+    const mayHaveCause = each.state === 'waiting' || each.why[0] === 'cancel.timed-out';
+    const found =
+      mayHaveCause && ageUs > readOutageThresholdUs(watch.thresholds.waitsUs)
+        ? adminOrderObstacle(order, present)
+        : null;
+    // A transfer of leadership copies nothing, so it has no reason to take long.
+    const isTransfer = order[0] === 'operator' && order[2].type === 'transfer-leader';
+    const isLate =
+      blocksAllProgress(found) || (ageUs > LATE_US && (isTransfer || !AT_WORK.includes(each.why[0])));
+    const hasCause =
+      each.state === 'waiting'
+        ? isLate && (found !== null || !isTransfer)
+        : blocksAllProgress(found) && (found?.since ?? Infinity) <= at + LATE_US;
+    if (each.state === 'waiting' && state === 'running' && !isLate) return [];
+    return {
+      ...each,
+      atMs: at / US_PER_MS,
+      cause: hasCause ? causeOfObstacle(found, at) : null,
+    };
+  });
 }
 
 function weighted(gap: Gap, scenario: ScenarioDoc): Gap {

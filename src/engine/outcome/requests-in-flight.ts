@@ -42,7 +42,7 @@ export function hasRequestsInFlight(world: World, waitsUs: number): boolean {
 
 /** True for a write that is in transit. Sinks write syncpoints forever, so a sink's write counts only when it is late. */
 function isWriteOnLink(item: EventQueueItem, world: World, waitsUs: number): boolean {
-  if (item.type !== 'deliver' || item.fate === 'lost' || !WRITES.includes(item.message.kind)) return false;
+  if (item.type !== 'deliver' || item.outcome === 'lost' || !WRITES.includes(item.message.kind)) return false;
   return world.process(item.from).kind === 'client' || world.now - item.sentAt > waitsUs;
 }
 

@@ -107,9 +107,9 @@ export class WriteAvailabilityMeter {
 
   /** `isServedByDatabase` is true if the downstream is an SQL database, on which no application is simulated. */
   constructor(
-    private readonly patience: TimeThresholds,
+    private readonly thresholds: TimeThresholds,
     private readonly isServedByDatabase: boolean,
-    outages = new RegionOutageTracker(patience.electionUs),
+    outages = new RegionOutageTracker(thresholds.electionUs),
   ) {
     this.outages = outages;
   }
@@ -192,7 +192,7 @@ export class WriteAvailabilityMeter {
 
   /** True if an attempt has been open for longer than the network distances explain. */
   private hasSlowWrite(now: SimTime): boolean {
-    return now - (this.oldestAt ?? now) > this.patience.waitsUs;
+    return now - (this.oldestAt ?? now) > this.thresholds.waitsUs;
   }
 
   /** True if a gap in service is open, or an attempt is slow. */
@@ -201,7 +201,7 @@ export class WriteAvailabilityMeter {
   }
 
   /** The ongoing gap in service that a disaster or switchover causes; null if there is none. */
-  get moving(): UnavailabilityInterval | null {
+  get recoveryGap(): UnavailabilityInterval | null {
     return this.standstills.get('') ?? null;
   }
 
@@ -218,7 +218,7 @@ export class WriteAvailabilityMeter {
   /** How long the oldest write has waited; null unless that is longer than the network distances explain. */
   oldestWaitingUs(now: SimTime): number | null {
     const us = this.oldestAgeUs(now) ?? 0;
-    return us > this.patience.waitsUs ? us : null;
+    return us > this.thresholds.waitsUs ? us : null;
   }
 
   /** How long each open write has waited since its first attempt. */
@@ -268,7 +268,7 @@ export class WriteAvailabilityMeter {
       },
       withoutServiceMs: this.withoutServiceUs(now) / US_PER_MS,
       gaps: this.gaps.list(open, now),
-      stalled: now - this.openSince(now) > this.patience.electionUs,
+      stalled: now - this.openSince(now) > this.thresholds.electionUs,
       threads: clients.reduce((sum, process) => sum + clientActor(process).threads, 0),
       blockedThreads: clients.reduce((sum, process) => sum + this.blockedIn(process, now), 0),
       failedReads,
@@ -276,7 +276,7 @@ export class WriteAvailabilityMeter {
   }
 
   clone(): WriteAvailabilityMeter {
-    const copy = new WriteAvailabilityMeter(this.patience, this.isServedByDatabase, this.outages.clone());
+    const copy = new WriteAvailabilityMeter(this.thresholds, this.isServedByDatabase, this.outages.clone());
     copy.events = this.events;
     copy.acked = this.acked;
     copy.aborted = this.aborted;
@@ -316,13 +316,13 @@ export class WriteAvailabilityMeter {
   private oldestUnservedAt(now: SimTime): SimTime {
     for (const { at, graceUs } of this.open.values()) {
       if (now - at > graceUs) return at;
-      if (now - at <= this.patience.waitsUs) break;
+      if (now - at <= this.thresholds.waitsUs) break;
     }
     return now;
   }
 
   private graceOf(us: number): number {
-    return Math.max(this.patience.waitsUs, Math.min(us, this.patience.electionUs));
+    return Math.max(this.thresholds.waitsUs, Math.min(us, this.thresholds.electionUs));
   }
 
   /** Changes how long a write may wait before it counts as time without service. A write that already counts as such is left alone. */
@@ -345,8 +345,9 @@ export class WriteAvailabilityMeter {
     if (process.health === 'down') return 0;
     return clientActor(process)
       .busyThreads()
-      .filter(({ slot }) => !this.open.has(slot.request) && now - slot.invokedAtUs > this.patience.electionUs)
-      .length;
+      .filter(
+        ({ slot }) => !this.open.has(slot.request) && now - slot.invokedAtUs > this.thresholds.electionUs,
+      ).length;
   }
 
   private beginAttempt(
@@ -383,7 +384,7 @@ export class WriteAvailabilityMeter {
     this.endAttempt(request, write, how, world);
     const { now } = world;
     const tookUs = now - write.firstAt;
-    const hasWaited = tookUs > this.patience.waitsUs;
+    const hasWaited = tookUs > this.thresholds.waitsUs;
     if (hasWaited) this.waits.cover(write.firstAt, now);
     if (hasWaited || isAnswer(how)) this.slowestUs = Math.max(this.slowestUs ?? 0, tookUs);
     tell({ is: 'ended', n: this.events++, at: now, request, how, tookUs });
@@ -395,11 +396,11 @@ export class WriteAvailabilityMeter {
     const isAnswered = isAnswer(how);
     this.open.delete(request);
     // Leave a write that fails at once out of the latencies, where it would look fast.
-    if (isAnswered || tookUs > this.patience.waitsUs) this.ended.add(tookUs);
+    if (isAnswered || tookUs > this.thresholds.waitsUs) this.ended.add(tookUs);
     if (how === 'acked' || how === 'aborted') this[how]++;
     if (isAnswered) this.answered++;
     else this.failed++;
-    if (tookUs > this.patience.waitsUs) {
+    if (tookUs > this.thresholds.waitsUs) {
       if (isAnswered && tookUs <= write.graceUs) this.slow++;
       else this.gaps.close(gapOf(isAnswered ? { ...write, overtakenAt: now } : write, world), now);
     }
@@ -454,7 +455,7 @@ export class WriteAvailabilityMeter {
       const client = clientActor(process);
       for (const { slot } of client.busyThreads()) {
         const write = this.open.get(slot.request);
-        if (write === undefined || world.now - write.at <= this.patience.waitsUs) continue;
+        if (write === undefined || world.now - write.at <= this.thresholds.waitsUs) continue;
         const awaited = { ...keysAt(client.awaitedKey(slot), process, world), zone: process.zone };
         this.open.set(slot.request, { ...write, awaited });
       }

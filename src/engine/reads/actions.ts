@@ -11,14 +11,14 @@ import { whyProcessIsNotUp } from '../actions/refusals.ts';
 
 export const READ_HANDLERS = {
   setReads: {
-    whyNot: ({ reader, replicaRead, stalenessUs, bounded }, at) =>
-      whyNoReader(reader, at) ??
+    whyNot: ({ reader, replicaRead, stalenessUs, bounded }, state) =>
+      whyNoReader(reader, state) ??
       ((replicaRead ?? stalenessUs ?? bounded) === undefined ? ['no.read-policy'] : null),
     perform: setReads,
   },
   read: {
-    whyNot: ({ reader, key }, at) =>
-      whyNoReader(reader, at) ?? (isRecordKey(key) ? null : ['no.record-key', key]),
+    whyNot: ({ reader, key }, state) =>
+      whyNoReader(reader, state) ?? (isRecordKey(key) ? null : ['no.record-key', key]),
     perform: readOnce,
   },
 } satisfies Partial<ActionHandlers>;

@@ -20,17 +20,17 @@ export function safeTsFacts(region: RegionId, store: StoreId | null, run: Run): 
   const nowUs = pdTimeUs(run.world);
   return safeTsRows(run)
     .filter((row) => row.region === region && (store === null || row.store === store))
-    .flatMap(({ store: at, ts, cause }) => [
+    .flatMap(({ store: storeId, ts, cause }) => [
       inspectorFact(
         'safeTs',
-        untranslatedText(`store ${at}`),
+        untranslatedText(`store ${storeId}`),
         ts === TS_ZERO
           ? inspectorLabel('none')
           : `${formatTs(ts)} (${formatDuration(Math.max(0, tsLagUs(nowUs, ts)))})`,
         'safe ts',
       ),
       ...(cause === null ? [] : [...cause.chain, cause.says]).map((step, i) =>
-        inspectorFact('heldBy', untranslatedText(`store ${at} · ${i + 1}`), step),
+        inspectorFact('heldBy', untranslatedText(`store ${storeId} · ${i + 1}`), step),
       ),
     ]);
 }
@@ -41,14 +41,14 @@ export function readerFacts(process: Process, run: Run): InspectionFact[] {
   const report = readerReports(run).find(({ id }) => readClientProcess(id) === process.id);
   if (report === undefined) return [];
   const { latency, longestGapMs, served, fallbacks } = report;
-  const trouble = readClientWaitCause(process, new CauseSearchContext(run))?.says ?? null;
+  const cause = readClientWaitCause(process, new CauseSearchContext(run))?.says ?? null;
   const time = (ms: number) => formatDuration(Math.round(ms * US_PER_MS));
   return [
     inspectorFact('reader', untranslatedText('replicaRead'), replicaRead),
     inspectorFact('reader', bounded ? 'stalenessBound' : 'staleness', formatDuration(stalenessUs)),
     inspectorFact('reader', 'medianLatency', latency === null ? inspectorLabel('none') : time(latency.p50Ms)),
     inspectorFact('reader', 'longestWithoutAnswer', time(longestGapMs)),
-    ...(trouble === null ? [] : [inspectorFact('reader', 'heldBy', trouble)]),
+    ...(cause === null ? [] : [inspectorFact('reader', 'heldBy', cause)]),
     ...Object.entries({ ...served, fallbacks }).map(([way, keys]) =>
       inspectorFact('keysServed', untranslatedText(way), keys),
     ),

@@ -39,7 +39,7 @@ export class ReadsMeter {
 
 function countsOf(run: Run) {
   const { world, watch } = run;
-  const isLong = (us: number) => us > watch.patience.waitsUs;
+  const isLong = (us: number) => us > watch.thresholds.waitsUs;
   return readClientTallies(run).map(({ id, process, tally, ages }) => {
     const silentUs = tally.presentSilence(world.now)?.lengthUs ?? 0;
     return {

@@ -15,19 +15,21 @@ import { crossAzBytesOf, readClientTallies } from './tallies.ts';
 /** A read client without an answer for this many election timeouts gets a warning in the report. */
 const SILENT_ELECTIONS = 2;
 
-export function readsOutcome(run: Run, at: CauseSearchContext): ReadsOutcome {
+export function readsOutcome(run: Run, ctx: CauseSearchContext): ReadsOutcome {
   const { world, watch } = run;
   const readers = readClientTallies(run);
   const sum = { answered: 0, failed: 0, waiting: 0, stuck: 0, stopped: 0 };
   for (const { process, tally, ages } of readers) {
     if (
-      stopsOf(process.id, run).some(({ isOpen, lengthUs }) => isOpen && lengthUs > watch.patience.electionUs)
+      stopsOf(process.id, run).some(
+        ({ isOpen, lengthUs }) => isOpen && lengthUs > watch.thresholds.electionUs,
+      )
     )
       sum.stopped++;
     sum.answered += tally.answered;
     sum.failed += tally.failed;
     sum.waiting += tally.waiting;
-    sum.stuck += ages.filter((us) => us > watch.patience.electionUs).length;
+    sum.stuck += ages.filter((us) => us > watch.thresholds.electionUs).length;
   }
   const gapsOf = (isOpen: boolean) =>
     readers
@@ -37,21 +39,21 @@ export function readsOutcome(run: Run, at: CauseSearchContext): ReadsOutcome {
         const [longest] = [...stops, ...(silence === null ? [] : [silence])].sort(
           (a, b) => b.lengthUs - a.lengthUs,
         );
-        if (longest === undefined || longest.lengthUs <= watch.patience.waitsUs) return [];
+        if (longest === undefined || longest.lengthUs <= watch.thresholds.waitsUs) return [];
         return [{ reader, fromMs: longest.sinceUs / US_PER_MS, lengthMs: longest.lengthUs / US_PER_MS }];
       })
       .sort((a, b) => b.lengthMs - a.lengthMs);
   return {
     ...sum,
-    waits: readClientWaitCauses(at),
+    waits: readClientWaitCauses(ctx),
     longestGap: gapsOf(false)[0] ?? null,
     openGaps: gapsOf(true),
   };
 }
 
-export function readClientWaitCauses(at: CauseSearchContext) {
-  return readClientTallies(at.run).flatMap(({ id: reader, process }) => {
-    const cause = readClientWaitCause(process, at);
+export function readClientWaitCauses(ctx: CauseSearchContext) {
+  return readClientTallies(ctx.run).flatMap(({ id: reader, process }) => {
+    const cause = readClientWaitCause(process, ctx);
     return cause === null ? [] : [{ reader, cause }];
   });
 }
@@ -101,24 +103,24 @@ export function readerReports(run: Run): ReaderReport[] {
 }
 
 /**
- * Returns the report's warnings about read clients. `told` formats a failure in English; it is passed in because the UI loads this module
+ * Returns the report's warnings about read clients. `format` formats a failure in English; it is passed in because the UI loads this module
  * without the English text.
  */
-export function readerWarnings(run: Run, told: (cause: ClientFailure) => string): string[] {
+export function readerWarnings(run: Run, format: (cause: ClientFailure) => string): string[] {
   return readClientTallies(run).flatMap(({ id, process, tally }) => {
     const { issued, failed, lastFailure, served, fallbacks } = tally;
     const { sinceUs, lengthUs, cause } = tally.longestSilence(run.world.now);
-    const why = cause === null ? 'no store answered' : told(cause);
+    const why = cause === null ? 'no store answered' : format(cause);
     const stop = stopsOf(process.id, run).find(({ isOpen }) => isOpen);
     const warnings = [
       stop !== undefined && `has been ${process.health} since ${formatTimeToMs(stop.sinceUs)}`,
       issued === 0 && 'has made no read',
-      lengthUs > SILENT_ELECTIONS * run.watch.patience.electionUs &&
+      lengthUs > SILENT_ELECTIONS * run.watch.thresholds.electionUs &&
         `had no answer for ${formatDuration(lengthUs)} from ${formatTimeToMs(sinceUs)} on: ${why}`,
       fallbacks > served.stale &&
         `got ${fallbacks} of ${countWithNoun(fallbacks + served.stale, 'key')} of its stale reads another way: the replica that it asked first was away, had a lock, or had a safe ts older than the read`,
       lastFailure !== null &&
-        `gave up ${countWithNoun(failed, 'read')} of ${issued}; the last one: ${told(lastFailure)}`,
+        `gave up ${countWithNoun(failed, 'read')} of ${issued}; the last one: ${format(lastFailure)}`,
     ];
     return warnings.flatMap((each) => (each === false ? [] : `reader ${id} in ${process.zone} ${each}`));
   });

@@ -21,17 +21,17 @@ import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 import { readerActor } from './readers.ts';
 
 /** The read clients and the replicas' safe timestamps, for a snapshot of the run. */
-export function readClientsStateOf(run: Run, at = new CauseSearchContext(run)): ReadClientsState {
+export function readClientsStateOf(run: Run, ctx = new CauseSearchContext(run)): ReadClientsState {
   return {
-    readers: readWorkloadsOf(run.scenario).map((spec) => withGivingUp(readClientRowOf(spec, run), run, at)),
-    replicas: safeTsRows(run, at),
+    readers: readWorkloadsOf(run.scenario).map((spec) => withGivingUp(readClientRowOf(spec, run), run, ctx)),
+    replicas: safeTsRows(run, ctx),
     roundUs: run.scenario.config.reads.advanceTsIntervalUs,
   };
 }
 
-function withGivingUp(row: ReadClientRow, { scenario, world }: Run, at: CauseSearchContext): ReadClientRow {
+function withGivingUp(row: ReadClientRow, { scenario, world }: Run, ctx: CauseSearchContext): ReadClientRow {
   const { oracle, pdMember } = readerActor(world.process(row.process));
-  const obstacle = pdRequestObstacle(row.process, pdMember, at);
+  const obstacle = pdRequestObstacle(row.process, pdMember, ctx);
   if (obstacle === null || !blocksUntilUserActs(causeOfObstacle(obstacle, world.now))) return row;
   return {
     ...row,
@@ -73,7 +73,7 @@ export function replicaSafeTsOf(store: StoreId, world: World) {
  * Returns each replica's safe ts and what holds it back. A follower that has its leader's newest safe ts is held back by whatever holds the
  * leader.
  */
-export function safeTsRows(run: Run, at = new CauseSearchContext(run)): SafeTsRow[] {
+export function safeTsRows(run: Run, ctx = new CauseSearchContext(run)): SafeTsRow[] {
   const { scenario, world } = run;
   const replicas = storeIds(world).flatMap((store) =>
     replicaSafeTsOf(store, world).map((each) => ({ ...each, store })),
@@ -98,11 +98,11 @@ export function safeTsRows(run: Run, at = new CauseSearchContext(run)): SafeTsRo
     };
     const heldBy = keepsUp ? null : (own ?? inherited());
     const newest =
-      heldBy === null || ts === TS_ZERO ? undefined : at.regions('upstream').find(region.startKey)?.region;
+      heldBy === null || ts === TS_ZERO ? undefined : ctx.regions('upstream').find(region.startKey)?.region;
     const cause =
       newest === undefined
         ? null
-        : causeOfObstacle(safeTsObstacle(storeProcess(store), newest, at), world.now - at.ageUs(ts));
+        : causeOfObstacle(safeTsObstacle(storeProcess(store), newest, ctx), world.now - ctx.ageUs(ts));
     return { region: region.id, store, ts, heldBy, cause };
   });
 }

@@ -9,7 +9,7 @@ import { maxTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 
 /** A write that was acknowledged to a client. The pairs of a raw batch get a timestamp per Region, and share `unit`. */
-interface Told {
+interface AckedWrite {
   readonly unit: number;
   readonly key: string;
   readonly ts: Ts;
@@ -35,7 +35,7 @@ const TIDY_FROM = 256;
 /** Compares acknowledged writes with what a reader of the downstream cluster sees, whichever process wrote it. */
 export class AckedWrites {
   /** The acknowledged writes that are not yet known to be downstream permanently. */
-  private told: Told[] = [];
+  private acked: AckedWrite[] = [];
   /** The upstream versions of table rows. They are kept because an undo or a flashback does not say which version it restores. */
   private versions: Written[] = [];
   /** For each key, the upstream timestamp of the version that the downstream cluster shows. */
@@ -43,14 +43,14 @@ export class AckedWrites {
   private locks = new Map<string, Locked>();
   private batches = new Map<number, number>();
   private tidyAt = TIDY_FROM;
-  /** Counts the changes to the acknowledged writes (`told`) and the downstream versions (`shown`), so that caches can detect them. */
+  /** Counts the changes to the acknowledged writes (`acked`) and the downstream versions (`shown`), so that caches can detect them. */
   private changes = 0;
   /** The timestamp of the newest change that has arrived downstream. */
   applied = TS_ZERO;
 
   /** `database` is the changefeed whose SQL database takes the place of the downstream cluster, if any. */
   constructor(
-    private readonly basis: Pick<SharedCheckState, 'keys' | 'writes' | 'owed'>,
+    private readonly shared: Pick<SharedCheckState, 'keys' | 'writes' | 'replicated'>,
     readonly database: ChangefeedId | null = null,
   ) {}
 
@@ -61,7 +61,7 @@ export class AckedWrites {
         if (clusterOf(event.client) === 'recovery') return;
         for (const key of event.keys)
           if (!isDdlJobKey(key))
-            this.told.push({ unit: event.request, key, ts: event.commitTs, deletes: false });
+            this.acked.push({ unit: event.request, key, ts: event.commitTs, deletes: false });
         break;
       case 'client.invoked':
         if (event.batch !== undefined && event.op !== 'get') this.batches.set(event.request, event.batch);
@@ -69,7 +69,7 @@ export class AckedWrites {
       case 'client.acked': {
         const { request, op, key, ts } = event;
         if (op !== 'get' && ts > 0)
-          this.told.push({ unit: this.batches.get(request) ?? request, key, ts, deletes: op === 'delete' });
+          this.acked.push({ unit: this.batches.get(request) ?? request, key, ts, deletes: op === 'delete' });
         this.batches.delete(request);
         break;
       }
@@ -97,12 +97,12 @@ export class AckedWrites {
         return;
     }
     this.changes++;
-    if (this.told.length >= this.tidyAt) this.tidy(horizon);
+    if (this.acked.length >= this.tidyAt) this.tidy(horizon);
   }
 
   /** The values that `missing()` depends on, for use as a cache key. */
   get inputs(): readonly unknown[] {
-    return [this.changes, ...this.basis.owed.inputs];
+    return [this.changes, ...this.shared.replicated.inputs];
   }
 
   /**
@@ -110,16 +110,16 @@ export class AckedWrites {
    * Tables that a filter leaves out do not count.
    */
   missing(ts: Ts | null = null): readonly MissingTxn[] {
-    const lacks = (row: Told): boolean =>
+    const lacks = (row: AckedWrite): boolean =>
       row.ts > (ts ?? this.shownOf(row.key)) &&
-      !this.basis.writes.isLate(row.key, row.ts) &&
-      !this.basis.owed.leaveOut(this.database, row.key, row.ts);
+      !this.shared.writes.isLate(row.key, row.ts) &&
+      !this.shared.replicated.leaveOut(this.database, row.key, row.ts);
     const units = new Map(
-      this.told
+      this.acked
         .filter(lacks)
         .map((row) => [row.unit, { ts: row.ts, keys: [] as string[], missing: [] as string[] }]),
     );
-    for (const row of this.told) {
+    for (const row of this.acked) {
       const unit = units.get(row.unit);
       unit?.keys.push(row.key);
       if (unit !== undefined && lacks(row)) unit.missing.push(row.key);
@@ -127,9 +127,9 @@ export class AckedWrites {
     return [...units.values()].toSorted((a, b) => a.ts - b.ts);
   }
 
-  clone(basis: SharedCheckState): AckedWrites {
-    const copy = new AckedWrites(basis, this.database);
-    copy.told = this.told.slice();
+  clone(shared: SharedCheckState): AckedWrites {
+    const copy = new AckedWrites(shared, this.database);
+    copy.acked = this.acked.slice();
     copy.versions = this.versions.slice();
     copy.shown = this.shown.clone();
     copy.locks = new Map(this.locks);
@@ -175,7 +175,7 @@ export class AckedWrites {
 
   /** Handles a restore. A backup has no deletions, so a deleted key that is simply absent counts as deleted. */
   private onRestored(): void {
-    for (const { key, ts, deletes } of this.told.toReversed())
+    for (const { key, ts, deletes } of this.acked.toReversed())
       if (deletes && this.shownOf(key) === 0) this.show(key, ts);
   }
 
@@ -195,11 +195,11 @@ export class AckedWrites {
   }
 
   private shownOf(key: string): number {
-    return this.shown.get(this.basis.keys.idOf(key));
+    return this.shown.get(this.shared.keys.idOf(key));
   }
 
   private show(key: string, ts: Ts): void {
-    this.shown.set(this.basis.keys.idOf(key), ts);
+    this.shown.set(this.shared.keys.idOf(key), ts);
     this.applied = maxTs(this.applied, ts);
     this.changes++;
   }
@@ -209,11 +209,11 @@ export class AckedWrites {
    * changefeed adds no cost per write.
    */
   private tidy(horizon: Ts): void {
-    const isOpen = ({ key, ts }: Told | Written): boolean => ts > horizon || ts > this.shownOf(key);
-    const open = new Set(this.told.filter(isOpen).map(({ unit }) => unit));
-    this.told = this.told.filter(({ unit }) => open.has(unit));
+    const isOpen = ({ key, ts }: AckedWrite | Written): boolean => ts > horizon || ts > this.shownOf(key);
+    const open = new Set(this.acked.filter(isOpen).map(({ unit }) => unit));
+    this.acked = this.acked.filter(({ unit }) => open.has(unit));
     const settled = new Map(this.versions.filter((each) => !isOpen(each)).map((each) => [each.key, each]));
     this.versions = [...settled.values(), ...this.versions.filter(isOpen)];
-    this.tidyAt = Math.max(TIDY_FROM, 2 * this.told.length);
+    this.tidyAt = Math.max(TIDY_FROM, 2 * this.acked.length);
   }
 }

@@ -31,25 +31,25 @@ import { expectedChangefeedState, hasPendingChangefeedRequests } from '../action
 
 export const DISASTER_HANDLERS = {
   disaster: {
-    whyNot: (_, { scenario, standing }) => {
+    whyNot: (_, { scenario, commandState }) => {
       if (scenario.cluster.recovery === null && changefeedIntoDatabase(scenario) === null)
         return ['no.downstream'];
-      return standing.lost ? ['no.disaster-twice'] : null;
+      return commandState.lost ? ['no.disaster-twice'] : null;
     },
-    perform: (_, { scenario, world, standing }) => {
-      standing.lost = true;
+    perform: (_, { scenario, world, commandState }) => {
+      commandState.lost = true;
       for (const process of world.allProcesses())
         if (process.health !== 'down' && isLostInDisaster(process, scenario)) world.kill(process.id);
     },
   },
   recover: {
-    whyNot: (action, at) =>
-      whyNotItsParameters(action) ?? whyNotRecover(action.way, at) ?? whyNotThere(action, at),
-    perform: (action, on) => {
-      const { scenario, standing } = on;
-      const moves = standing.lost && scenario.cluster.recovery !== null;
-      standing.failover = { ...(standing.failover ?? idleFailover()), moves };
-      startRecovery(action, on);
+    whyNot: (action, state) =>
+      whyNotItsParameters(action) ?? whyNotRecover(action.way, state) ?? whyNotThere(action, state),
+    perform: (action, ctx) => {
+      const { scenario, commandState } = ctx;
+      const moves = commandState.lost && scenario.cluster.recovery !== null;
+      commandState.failover = { ...(commandState.failover ?? idleFailover()), moves };
+      startRecovery(action, ctx);
     },
   },
   redoMeta: {
@@ -61,19 +61,19 @@ export const DISASTER_HANDLERS = {
     },
   },
   switchover: {
-    whyNot: (_, at) => whyNotSwitchOver(at),
-    perform: (_, on) => beginSwitchover(must([...on.standing.changefeeds][0], 'changefeed'), on),
+    whyNot: (_, state) => whyNotSwitchOver(state),
+    perform: (_, ctx) => beginSwitchover(must([...ctx.commandState.changefeeds][0], 'changefeed'), ctx),
   },
   backup: {
-    whyNot: (action, { world, standing }) =>
-      standing.lost ? ['no.upstream-left'] : (whyNoRawRange(action) ?? whyNoSecondTool(world)),
-    perform: (action, { scenario, world, standing }) => {
-      standing.failover ??= idleFailover();
+    whyNot: (action, { world, commandState }) =>
+      commandState.lost ? ['no.upstream-left'] : (whyNoRawRange(action) ?? whyNoSecondTool(world)),
+    perform: (action, { scenario, world, commandState }) => {
+      commandState.failover ??= idleFailover();
       startBackupOrRestore(action, scenario, world);
     },
   },
   restore: {
-    whyNot: (action, at) => whyNoRawRange(action) ?? whyNotRestore(at),
+    whyNot: (action, state) => whyNoRawRange(action) ?? whyNotRestore(state),
     perform: (action, { scenario, world }) => startBackupOrRestore(action, scenario, world),
   },
 } satisfies Partial<ActionHandlers>;
@@ -99,7 +99,7 @@ const BEFORE_SWITCHOVER: ReadonlySet<ActionKind> = new Set<ActionKind>([
 
 export function whyRefusedAfterSwitchover(
   kind: ActionKind,
-  { standing: { failover } }: ActionPreconditionState,
+  { commandState: { failover } }: ActionPreconditionState,
 ): RefusalStatement | null {
   if (failover === null || failover.switched === null) return null;
   if (kind === 'createChangefeed') return ['no.both-directions'];
@@ -114,14 +114,14 @@ export function whyRefusedAfterSwitchover(
  */
 export function whyToolCannotRestart(
   process: ProcessId,
-  at: ActionPreconditionState,
+  state: ActionPreconditionState,
 ): RefusalStatement | null {
-  const tools = recoveryToolsOf(at.world);
+  const tools = recoveryToolsOf(state.world);
   const name = tools.find(({ id }) => id === process)?.tool.name;
   if (name === undefined) return null;
   if (tools.at(-1)?.id !== process) return ['no.tool-again', process];
   if (name === 'backup') return null;
-  return name === 'restore' ? whyNotRestore(at) : whyNotRecover(name, at);
+  return name === 'restore' ? whyNotRestore(state) : whyNotRecover(name, state);
 }
 
 function whyNotItsParameters({
@@ -153,33 +153,34 @@ function whyNotThere(
     : ['no.redo-elsewhere'];
 }
 
-function whyNotRecover(way: RecoveryMethod, at: ActionPreconditionState): RefusalStatement | null {
-  const { scenario, world, standing } = at;
-  if (!standing.lost && way !== 'redo') return ['no.disaster'];
+function whyNotRecover(way: RecoveryMethod, state: ActionPreconditionState): RefusalStatement | null {
+  const { scenario, world, commandState } = state;
+  if (!commandState.lost && way !== 'redo') return ['no.disaster'];
   if (!scenario.workload.some(writesRows)) return ['no.tables'];
   if (way === 'redo' && changefeedWithRedo(scenario) === null) return ['no.redo'];
   if (way !== 'redo' && changefeedWithSyncpoints(scenario) === null) return ['no.syncpoints'];
-  const unpaused = standing.lost ? null : whyNoDrill(at);
+  const unpaused = commandState.lost ? null : whyNoDrill(state);
   if (unpaused !== null) return unpaused;
-  const writer = whoMayWrite(at);
+  const writer = whoMayWrite(state);
   if (writer !== null) return ['no.recovery-while-written', writer];
   if (way !== 'flashback' && flashbackJob(world) !== null) return ['no.end-of-flashback'];
-  return way === 'redo' && standing.failover?.wentBack === true ? ['no.redo-after-undo'] : null;
+  return way === 'redo' && commandState.failover?.wentBack === true ? ['no.redo-after-undo'] : null;
 }
 
 /**
  * Returns why a trial recovery from redo logs cannot start. While the upstream cluster is alive, every changefeed into the same downstream
  * must first be paused.
  */
-function whyNoDrill(at: ActionPreconditionState): RefusalStatement | null {
-  const { scenario, world, standing } = at;
+function whyNoDrill(state: ActionPreconditionState): RefusalStatement | null {
+  const { scenario, world, commandState } = state;
   const { id, sink = DEFAULT_SINK } = must(changefeedWithRedo(scenario), 'changefeed');
-  if (!standing.changefeeds.has(id) || standing.generations.has(id)) return ['no.redo'];
-  const running = [...standing.changefeeds].find(
+  if (!commandState.changefeeds.has(id) || commandState.generations.has(id)) return ['no.redo'];
+  const running = [...commandState.changefeeds].find(
     (each) =>
       (each === id || sameDownstream(sink, sinkOfChangefeed(each, world))) &&
       !(
-        expectedChangefeedState(each, at).state === 'stopped' && stateOfChangefeed(each, world) === 'stopped'
+        expectedChangefeedState(each, state).state === 'stopped' &&
+        stateOfChangefeed(each, world) === 'stopped'
       ),
   );
   return running === undefined ? null : ['no.redo-unpaused', running];
@@ -211,20 +212,20 @@ export function whyRefusedInRedoDrill(
  * Returns a process that may still write downstream. A capture that outlives the disaster writes until its lease ends, and one with a
  * paused changefeed until it has closed its spans.
  */
-function whoMayWrite(at: ActionPreconditionState): ProcessId | null {
-  const { world, standing } = at;
+function whoMayWrite(state: ActionPreconditionState): ProcessId | null {
+  const { world, commandState } = state;
   const capture = captureProcesses(world).find((process) => {
     if (process.health === 'down') return false;
     const actor = captureActor(process);
-    return standing.lost
+    return commandState.lost
       ? actor.mayWrite
       : actor
           .status()
           .capture.spans.some(
-            ({ changefeed }) => expectedChangefeedState(changefeed, at).state === 'stopped',
+            ({ changefeed }) => expectedChangefeedState(changefeed, state).state === 'stopped',
           );
   });
-  const probing = standing.failover !== null && standing.failover.step !== 'idle';
+  const probing = commandState.failover !== null && commandState.failover.step !== 'idle';
   return (
     capture?.id ??
     recoveryToolsOf(world).find(({ working }) => working)?.id ??
@@ -232,29 +233,33 @@ function whoMayWrite(at: ActionPreconditionState): ProcessId | null {
   );
 }
 
-function whyNotSwitchOver({ scenario, world, standing }: ActionPreconditionState): RefusalStatement | null {
+function whyNotSwitchOver({
+  scenario,
+  world,
+  commandState,
+}: ActionPreconditionState): RefusalStatement | null {
   if (scenario.cluster.recovery === null) return ['no.downstream'];
-  if (standing.lost) return ['no.upstream-left'];
+  if (commandState.lost) return ['no.upstream-left'];
   if (scenario.cluster.tables !== undefined) return ['no.switchover-tables'];
   if (!scenario.workload.some(({ kind }) => kind === 'bank')) return ['no.tables'];
   if (hasReadWorkloads(scenario)) return ['no.switchover-readers'];
   if (clientProcesses(world).some((each) => each.health !== 'down' && clientActor(each).hasNamedTxn))
     return ['no.switchover-txn'];
   if (scenario.workload.some(({ kind }) => kind !== 'bank')) return ['no.switchover-raw'];
-  const [id = '', other] = standing.changefeeds;
+  const [id = '', other] = commandState.changefeeds;
   const changefeed = infoOfChangefeed(id, world);
   const carriesAll =
     changefeed?.startKey === '' &&
     changefeed.endKey === '' &&
     changefeed.targetTs === undefined &&
     writesToTikv(sinkOfChangefeed(id, world));
-  const alone = other === undefined && !hasPendingChangefeedRequests({ scenario, world, standing });
+  const alone = other === undefined && !hasPendingChangefeedRequests({ scenario, world, commandState });
   return carriesAll && alone && stateOfChangefeed(id, world) === 'normal' ? null : ['no.switchover-feed'];
 }
 
-function whyNotRestore({ scenario, world, standing }: ActionPreconditionState): RefusalStatement | null {
+function whyNotRestore({ scenario, world, commandState }: ActionPreconditionState): RefusalStatement | null {
   if (scenario.cluster.recovery === null) return ['no.downstream'];
-  const changefeed = [...standing.changefeeds].find((id) => writesToTikv(sinkOfChangefeed(id, world)));
+  const changefeed = [...commandState.changefeeds].find((id) => writesToTikv(sinkOfChangefeed(id, world)));
   return changefeed === undefined ? whyNoSecondTool(world) : ['no.restore-under-feed', changefeed];
 }
 

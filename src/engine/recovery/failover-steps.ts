@@ -45,21 +45,21 @@ export function updateFailoverOnRecord(failover: Failover, { at, event }: TraceR
 }
 
 /** Takes the failover's next step if its condition is met, and schedules the next check. */
-export function advanceFailover(failover: Failover, on: ActionContext, progress: RunProgress): Failover {
-  const change = stepOf(failover, on, progress);
-  return { ...failover, nextAt: on.world.now + (change === null ? LOOK_EVERY_US : 0), ...change };
+export function advanceFailover(failover: Failover, ctx: ActionContext, progress: RunProgress): Failover {
+  const change = stepOf(failover, ctx, progress);
+  return { ...failover, nextAt: ctx.world.now + (change === null ? LOOK_EVERY_US : 0), ...change };
 }
 
 function stepOf(
   { step, switched, stopTs }: Failover,
-  on: ActionContext,
+  ctx: ActionContext,
   progress: RunProgress,
 ): Partial<Failover> | null {
-  const { scenario, world } = on;
+  const { scenario, world } = ctx;
   const changefeed = switched ?? '';
   switch (step) {
     case 'stop-writes':
-      return stopWrites(changefeed, on, progress);
+      return stopWrites(changefeed, ctx, progress);
     case 'drain':
       if (progress.checkpointOf(changefeed) < stopTs) return null;
       world.trace('', {
@@ -71,7 +71,7 @@ function stepOf(
       traceRecoveryPhase('reverse', world);
       return { step: 'remove' };
     case 'remove':
-      return reverse(changefeed, on, progress);
+      return reverse(changefeed, ctx, progress);
     case 'create':
       // Wait until the changefeed in the reverse direction runs: only what is written after its start ts will reach the former upstream
       // cluster.
@@ -119,7 +119,7 @@ function stopWrites(
  */
 function reverse(
   changefeed: ChangefeedId,
-  { scenario, world, standing }: ActionContext,
+  { scenario, world, commandState }: ActionContext,
   progress: RunProgress,
 ): Partial<Failover> | null {
   const owner = cdcOwner(world);
@@ -135,7 +135,7 @@ function reverse(
     return null;
   }
   const reversed = reverseChangefeedId(changefeed);
-  standing.changefeeds = new Set([reversed]);
+  commandState.changefeeds = new Set([reversed]);
   progress.forgetChangefeed(changefeed);
   world.trace('', { kind: 'recovery.reversed', changefeed: reversed });
   startReversedChangefeed({ id: reversed, startKey: '', startTs: 'now' }, scenario, world);

@@ -56,9 +56,9 @@ export function isRecovering(failover: Failover | null, world: World): boolean {
 
 export function beginSwitchover(
   changefeed: ChangefeedId,
-  { world, standing, progress }: ActionContext,
+  { world, commandState, progress }: ActionContext,
 ): void {
-  standing.failover = { ...idleFailover(), step: 'stop-writes', nextAt: world.now, switched: changefeed };
+  commandState.failover = { ...idleFailover(), step: 'stop-writes', nextAt: world.now, switched: changefeed };
   progress.expectChangefeed(reverseChangefeedId(changefeed));
   traceRecoveryPhase('stop-writes', world);
 }

@@ -15,8 +15,8 @@ const KEYS = TABLES.flatMap(({ id }) => [0, 1, 2].map((handle) => recordKey(id, 
 test.each([1, 2, 3])('what a disaster has cost equals a recount after each event (seed %i)', (seed) => {
   const rng = Rng.fromSeed(seed);
   const pick = <T>(list: readonly T[]) => list[rng.below(list.length)] as T;
-  let basis = new SharedCheckState(undefined, false, [], 0, { initial: TABLES, jobs: [] });
-  let losses = new DisasterLosses(new AckedWrites(basis), null);
+  let shared = new SharedCheckState(undefined, false, [], 0, { initial: TABLES, jobs: [] });
+  let losses = new DisasterLosses(new AckedWrites(shared), null);
   const changefeed = 'cf-1';
   for (let n = 1; n <= 400; n++) {
     const [ts, key, client] = [n as Ts, pick(KEYS), 'client-1'];
@@ -47,11 +47,11 @@ test.each([1, 2, 3])('what a disaster has cost equals a recount after each event
       { kind: 'changefeed.overwritten', changefeed, checkpoint: ts },
       { kind: 'changefeed.writes-to', changefeed, sink: pick(['tikv://pd', 'blackhole://']) },
     ]);
-    basis.owed.observe(event);
+    shared.replicated.observe(event);
     losses.observe(n, event);
     if (rng.chance(1, 50)) {
-      basis = basis.clone();
-      losses = losses.clone(basis);
+      shared = shared.clone();
+      losses = losses.clone(shared);
     }
     const missing = losses.acked.missing();
     const lost = missing.filter((txn) => txn.missing.length === txn.keys.length).length;

@@ -162,8 +162,8 @@ export class DisasterLosses {
     ];
   }
 
-  clone(basis: SharedCheckState): DisasterLosses {
-    const copy = new DisasterLosses(this.acked.clone(basis), this.rewindable, this.logged);
+  clone(shared: SharedCheckState): DisasterLosses {
+    const copy = new DisasterLosses(this.acked.clone(shared), this.rewindable, this.logged);
     copy.recoverable = this.recoverable;
     copy.points = this.points;
     copy.durable = this.durable;

@@ -76,10 +76,10 @@ test('a drill across a schema change is refused, and so is a switchover', () => 
 test('the prospects close undo from the TRUNCATE until the next syncpoint, and leave the other ways open', () => {
   const drill = DisasterDrill.of(storyOf(STORY, { untilUs: 8 * SECOND_US }), []);
   if (!drill.ok) throw new Error(drill.error);
-  const prospects = runToCompletion(drill.value.survey());
+  const forecasts = runToCompletion(drill.value.survey());
   const closedAt = (seconds: number) => {
     const { losses } = must(
-      prospects.find(({ at }) => at >= seconds * SECOND_US),
+      forecasts.find(({ at }) => at >= seconds * SECOND_US),
       'prospect',
     );
     return (['undo', 'flashback', 'redo'] as const).filter((way) => losses[way] === null);

@@ -31,7 +31,7 @@ const MIB = 1_048_576;
 
 export function startRecovery(
   { way, mode = 'collapse', tso, storage = '', sink }: ActionOf['recover'],
-  { scenario, world, standing }: ActionContext,
+  { scenario, world, commandState }: ActionContext,
 ): void {
   const {
     id: changefeed,
@@ -44,13 +44,13 @@ export function startRecovery(
       const redo = {
         ...options,
         folder: storageFolderOf(storage) ?? redoFolder(changefeed),
-        drill: !standing.lost,
+        drill: !commandState.lost,
       };
       const database = sqlTargetOf(sink ?? ownSink);
       return database === null ? new RedoApply(redo) : new SqlRedoApply({ ...redo, database });
     }
     const span = makeSpan(startKey, endKey);
-    const rewind = { ...options, changefeed, span, schemaVersion: standing.schema.version };
+    const rewind = { ...options, changefeed, span, schemaVersion: commandState.schema.version };
     if (way === 'undo') return new Undo({ ...rewind, mode, tables: initialTables(scenario.cluster.tables) });
     return new Flashback({
       ...rewind,

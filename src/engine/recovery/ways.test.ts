@@ -179,9 +179,9 @@ describe('what cannot be done touches no data', () => {
 });
 
 test('a switchover outlives its captures, and then the first cluster follows the second', () => {
-  const trouble = ['at=2s switchover', 'at=2.3s kill process=capture-b', 'at=3s restart process=capture-b'];
+  const faults = ['at=2s switchover', 'at=2.3s kill process=capture-b', 'at=3s restart process=capture-b'];
   const run = new QueryableTestRun(
-    storyVariantOf('dr-switchover', trouble, ['workload[0].endAtUs=9s', 'untilUs=20s']),
+    storyVariantOf('dr-switchover', faults, ['workload[0].endAtUs=9s', 'untilUs=20s']),
     3,
   );
   run.until('recovery.served');

@@ -3,13 +3,13 @@ import type { KeyRange } from '../../model/region.ts';
 import type { Run } from './run.ts';
 
 /** Returns the key range with which a changefeed was last created, by a command or by the document; null if it never was. */
-export function changefeedRange(id: string, { scenario, conductor }: Run): KeyRange | null {
+export function changefeedRange(id: string, { scenario, schedule }: Run): KeyRange | null {
   const created = scenario.commands
-    .slice(0, conductor.executed)
+    .slice(0, schedule.executed)
     .flatMap((command, i) =>
       command.do === 'createChangefeed' &&
       command.changefeed === id &&
-      !conductor.refusals.some((refusal) => refusal.id === `c${i + 1}`)
+      !schedule.refusals.some((refusal) => refusal.id === `c${i + 1}`)
         ? command
         : [],
     );

@@ -37,7 +37,7 @@ export interface ChangefeedLagSample {
  */
 export class RunMonitors {
   readonly progress: RunProgress;
-  readonly patience: TimeThresholds;
+  readonly thresholds: TimeThresholds;
   readonly service: WriteAvailabilityMeter;
   readonly positions: ChangefeedPositions;
   /** The highest resolved ts published for each Region. Empty unless the run is for the page. */
@@ -75,8 +75,8 @@ export class RunMonitors {
       this.rates = new TrafficRates();
       this.memory = new MemoryEstimate(scenario, memoryBytes);
       this.rehearsal = scenario.rehearsal === undefined ? null : INITIAL_REHEARSAL_STATE;
-      this.patience = timeThresholdsOf(scenario);
-      this.service = new WriteAvailabilityMeter(this.patience, changefeedIntoDatabase(scenario) !== null);
+      this.thresholds = timeThresholdsOf(scenario);
+      this.service = new WriteAvailabilityMeter(this.thresholds, changefeedIntoDatabase(scenario) !== null);
       this.rest = NEVER_IDLE;
       this.sinks = new Map(scenario.cluster.changefeeds.map(({ id, sink }) => [id, sink ?? '']));
     } else {
@@ -85,7 +85,7 @@ export class RunMonitors {
       this.rates = from.rates.clone();
       this.memory = from.memory.clone();
       this.rehearsal = from.rehearsal;
-      this.patience = from.patience;
+      this.thresholds = from.thresholds;
       this.service = from.service.clone();
       this.rest = from.rest;
       this.sinks = new Map(from.sinks);

@@ -27,14 +27,14 @@ export interface RunChecker {
   /** Called when the run has ended. */
   end?(run: Run): void;
   /** Returns the check results at the run's current position. */
-  standing(run: Run): CheckResults;
+  checkResults(run: Run): CheckResults;
 }
 
 /** A run's restorable state. The caller supplies the document. */
 export interface RestorableRunState {
   readonly world: World;
   readonly watch: RunMonitors;
-  readonly conductor: ScheduleRunner;
+  readonly schedule: ScheduleRunner;
   readonly state: RunState;
   readonly nextSampleAt: SimTime;
 }
@@ -49,10 +49,10 @@ export class Run {
   scenario: ScenarioDoc;
   readonly world: World;
   readonly watch: RunMonitors;
-  readonly conductor: ScheduleRunner;
+  readonly schedule: ScheduleRunner;
   state: RunState = 'running';
   /** The observer that checks the run; null if no checks run. */
-  witness: RunChecker | null = null;
+  checker: RunChecker | null = null;
   /** Called with each trace record; not part of the state. */
   listener: ((record: TraceRecord) => void) | null = null;
   /** Called each time that the run has sampled its metrics. Not part of the run's saved state. */
@@ -70,12 +70,12 @@ export class Run {
     scenario: ScenarioDoc,
     world: World,
     watch: RunMonitors,
-    conductor: ScheduleRunner = new ScheduleRunner(scenario),
+    schedule: ScheduleRunner = new ScheduleRunner(scenario),
   ) {
     this.scenario = scenario;
     this.world = world;
     this.watch = watch;
-    this.conductor = conductor;
+    this.schedule = schedule;
     world.onRecord = (record) => this.onRecord(record);
     world.onRequest = (event) => watch.service.onRequest(event, world, this.tell);
     world.onHandled = () => {
@@ -91,17 +91,17 @@ export class Run {
 
   /** The time of the next queue item, scheduled action, or the run's end. */
   get nextAt(): SimTime {
-    return Math.min(this.world.nextAt, this.conductor.nextAt(this.scenario), this.scenario.untilUs);
+    return Math.min(this.world.nextAt, this.schedule.nextAt(this.scenario), this.scenario.untilUs);
   }
 
   /** Runs to `until` or the run's end, handling at most `itemsMax` items. Returns how many it handled. */
   advance(until: SimTime, itemsMax: number): number {
-    const { world, conductor } = this;
+    const { world, schedule } = this;
     const goal = Math.min(until, this.scenario.untilUs);
     let handled = 0;
     this.halted = false;
     while (this.state === 'running' && !this.halted) {
-      const dueAt = conductor.nextAt(this.scenario);
+      const dueAt = schedule.nextAt(this.scenario);
       const stop = Math.max(world.now, Math.min(goal, dueAt, this.nextSampleAt));
       handled += world.runUntil(stop, itemsMax - handled);
       if (world.stopRequested) continue;
@@ -111,7 +111,7 @@ export class Run {
       else if (world.now >= this.scenario.untilUs) this.state = 'ended';
       else if (world.now >= goal) break;
     }
-    if (this.state !== 'running') this.witness?.end?.(this);
+    if (this.state !== 'running') this.checker?.end?.(this);
     return handled;
   }
 
@@ -133,21 +133,21 @@ export class Run {
 
   /** Carries out the first action that the document schedules for now. */
   performNext(): void {
-    const { conductor, watch } = this;
-    conductor.performNext(this.scenario, this.world, watch.progress);
-    if (conductor.isContinued && watch.rest.drained) watch.rest = { ...watch.rest, drained: false };
+    const { schedule, watch } = this;
+    schedule.performNext(this.scenario, this.world, watch.progress);
+    if (schedule.isContinued && watch.rest.drained) watch.rest = { ...watch.rest, drained: false };
     this.onStep?.();
   }
 
   get parts(): RestorableRunState {
-    const { world, watch, conductor, state, nextSampleAt } = this;
-    return { world, watch, conductor, state, nextSampleAt };
+    const { world, watch, schedule, state, nextSampleAt } = this;
+    return { world, watch, schedule, state, nextSampleAt };
   }
 
   /** Continues from a restored state. Its objects must be this run's own, changed in place. */
-  become({ world, watch, conductor, state, nextSampleAt }: RestorableRunState): void {
+  become({ world, watch, schedule, state, nextSampleAt }: RestorableRunState): void {
     assert(
-      world === this.world && watch === this.watch && conductor === this.conductor,
+      world === this.world && watch === this.watch && schedule === this.schedule,
       'parts of another run',
     );
     this.state = state;
@@ -159,11 +159,8 @@ export class Run {
   }
 
   /** Creates a run from a deep copy of a saved state. */
-  static of(
-    scenario: ScenarioDoc,
-    { world, watch, conductor, state, nextSampleAt }: RestorableRunState,
-  ): Run {
-    const run = new Run(scenario, world.clone(), watch.clone(), conductor.clone(scenario));
+  static of(scenario: ScenarioDoc, { world, watch, schedule, state, nextSampleAt }: RestorableRunState): Run {
+    const run = new Run(scenario, world.clone(), watch.clone(), schedule.clone(scenario));
     run.state = state;
     run.nextSampleAt = nextSampleAt;
     return run;
@@ -174,29 +171,29 @@ export class Run {
   }
 
   private sample(): void {
-    const { watch, world, scenario, conductor } = this;
+    const { watch, world, scenario, schedule } = this;
     watch.sample(world);
     if (watch.rehearsal !== null) {
       watch.rehearsal = updatePlanRehearsalStatus(
         watch.rehearsal,
         world,
         scenario,
-        conductor.rolling !== null,
+        schedule.rolling !== null,
       );
       if (
         watch.rehearsal.state === 'done' &&
-        conductor.executed === scenario.commands.length &&
-        !conductor.isContinued
+        schedule.executed === scenario.commands.length &&
+        !schedule.isContinued
       )
         this.state = 'ended';
     }
     // Also check at samples whether the run has become idle: no record reveals that the last command is done, or that an abandoned write
     // was dropped.
     if (this.drainsNow()) this.drain();
-    if (conductor.demand !== null && this.state === 'running')
-      conductor.demand = judgeRecoveryCheck(conductor.demand, this);
+    if (schedule.recoveryCheck !== null && this.state === 'running')
+      schedule.recoveryCheck = judgeRecoveryCheck(schedule.recoveryCheck, this);
     this.nextSampleAt += SAMPLE_INTERVAL_US;
-    this.witness?.sample(this);
+    this.checker?.sample(this);
     this.onSampled?.();
     this.onStep?.();
   }
@@ -206,12 +203,12 @@ export class Run {
     watch.service.observe(record.event, world, this.tell);
     const drained = watch.observe(record) && this.drainsNow();
     this.listener?.(record);
-    for (const event of this.witness?.observe(record, drained ? null : this.completedBy(record)) ?? NONE) {
+    for (const event of this.checker?.observe(record, drained ? null : this.completedBy(record)) ?? NONE) {
       world.trace('', event);
       if (scenario.stopOnViolation) this.end('violated');
     }
     if (drained) this.drain();
-    if (this.conductor.follow(watch.progress, record)) world.stopRequested = true;
+    if (this.schedule.follow(watch.progress, record)) world.stopRequested = true;
   }
 
   private readonly tell: WriteListener = (event) => this.onWrite?.(event);
@@ -239,12 +236,12 @@ export class Run {
   }
 
   private mindMemory(): void {
-    const { world, conductor } = this;
+    const { world, schedule } = this;
     const { memory, sinks } = this.watch;
     if (world.handled >= memory.nextLook)
       memory.look(
         world,
-        [...conductor.changefeeds].map((id) => sinks.get(id) ?? ''),
+        [...schedule.changefeeds].map((id) => sinks.get(id) ?? ''),
       );
     if (memory.bytes > memory.budget) this.end('full');
   }

@@ -68,7 +68,7 @@ export class ScheduleRunner implements StateFromCommands {
   rolling: RollingRestart | null = null;
   lost = false;
   failover: Failover | null = null;
-  demand: StateFromCommands['demand'] = null;
+  recoveryCheck: StateFromCommands['recoveryCheck'] = null;
   isContinued = false;
   load: StateFromCommands['load'] = null;
   /** When to tell new or restarted clients what `continueRun` and `setLoad` have made of their load; Infinity if none needs telling. */
@@ -92,7 +92,7 @@ export class ScheduleRunner implements StateFromCommands {
       this.rolling = from.rolling;
       this.lost = from.lost;
       this.failover = from.failover;
-      this.demand = from.demand;
+      this.recoveryCheck = from.recoveryCheck;
       this.isContinued = from.isContinued;
       this.load = from.load;
       this.loadsDueAt = from.loadsDueAt;
@@ -125,7 +125,7 @@ export class ScheduleRunner implements StateFromCommands {
     const { failover } = this;
     if (failover !== null) this.failover = updateFailoverOnRecord(failover, record);
     const { event, at } = record;
-    if (this.demand !== null) this.demand = dropAnsweredProbes(this.demand, event);
+    if (this.recoveryCheck !== null) this.recoveryCheck = dropAnsweredProbes(this.recoveryCheck, event);
     if (event.kind === 'ddl.done')
       this.jobs = this.jobs.map((job) => (job.version === event.version ? { ...job, ts: event.ts } : job));
     const hasEndedOrder = this.orders.hear(event, at);
@@ -174,12 +174,12 @@ export class ScheduleRunner implements StateFromCommands {
 
   private performDue(scenario: ScenarioDoc, world: World, progress: RunProgress): void {
     const { now } = world;
-    const stage = (giver: Omit<AdminOrderOrigin, 'at'> | null): ActionContext => {
-      const on: ActionContext = {
-        ...{ scenario, world, standing: this, progress },
-        give: (order) => this.orders.give(order, { ...must(giver, 'who gives an order'), at: now }, on),
+    const stage = (source: Omit<AdminOrderOrigin, 'at'> | null): ActionContext => {
+      const ctx: ActionContext = {
+        ...{ scenario, world, commandState: this, progress },
+        give: (order) => this.orders.give(order, { ...must(source, 'who gives an order'), at: now }, ctx),
       };
-      return on;
+      return ctx;
     };
     if (this.loadsDueAt <= now) {
       this.loadsDueAt = Infinity;
@@ -217,7 +217,7 @@ export class ScheduleRunner implements StateFromCommands {
   }
 
   situation(scenario: ScenarioDoc, world: World): ActionPreconditionState {
-    return { scenario, world, standing: this };
+    return { scenario, world, commandState: this };
   }
 
   clone(scenario: ScenarioDoc): ScheduleRunner {
@@ -236,7 +236,7 @@ export class ScheduleRunner implements StateFromCommands {
     command: ScenarioCommand,
     scenario: ScenarioDoc,
     world: World,
-    stage: (giver: Omit<AdminOrderOrigin, 'at'>) => ActionContext,
+    stage: (source: Omit<AdminOrderOrigin, 'at'>) => ActionContext,
   ): void {
     this.executed++;
     const id = `c${this.executed}`;

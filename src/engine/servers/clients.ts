@@ -26,7 +26,7 @@ export function workloadsPerClient(scenario: ScenarioDoc): WorkloadSpec[][] {
   const { cluster } = scenario;
   const workload = nonReadWorkloadsOf(scenario);
   return Array.from({ length: cluster.clients }, (_, i) =>
-    workload.filter((spec, at) => runsOnUpstreamCluster(spec) && at % cluster.clients === i),
+    workload.filter((spec, index) => runsOnUpstreamCluster(spec) && index % cluster.clients === i),
   );
 }
 

@@ -39,7 +39,7 @@ export function etcdLeases(world: World): {
   const etcd = etcdOf(world);
   if (etcd === null) return { leases: [], counter: null };
   const { process } = etcd.status(OWNER_PREFIX, world.now);
-  const counts = etcd instanceof EtcdActor ? world.process(process).health !== 'down' : etcd.countsLeases;
+  const counts = etcd instanceof EtcdActor ? world.process(process).health !== 'down' : etcd.isLessor;
   return { leases: etcd.leases, counter: counts ? process : null };
 }
 

@@ -53,9 +53,9 @@ export function connectionBacklogRows(world: World): ConnectionBacklogRow[] {
 
 /** Returns the flags that mark a displayed message as one that will be lost, or has to wait. */
 export function messageDeliveryFlags(
-  prospect: DeliveryForecast,
+  forecast: DeliveryForecast,
 ): Pick<InFlightMessageRow, 'doomed' | 'waits'> {
-  return { doomed: isLossForecast(prospect), ...(prospect === 'waits' && { waits: true }) };
+  return { doomed: isLossForecast(forecast), ...(forecast === 'waits' && { waits: true }) };
 }
 
 /** Converts the id of a displayed message, or of a `message:` reference, to the message's sequence number in the event queue. */
@@ -141,7 +141,7 @@ function rowOf(delivery: Delivery, world: World): InFlightMessageRow {
     sentAt,
     dueAt,
     bytes: message.bytes,
-    ...messageDeliveryFlags(world.prospect(delivery)),
+    ...messageDeliveryFlags(world.forecast(delivery)),
   };
 }
 

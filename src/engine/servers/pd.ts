@@ -98,7 +98,7 @@ function preferenceOf(member: number, members: readonly ProcessId[], { cluster, 
   const lesser = members.filter((_, i) => (priorities[i] ?? 0) < (priorities[member] ?? 0));
   return lesser.length === 0
     ? null
-    : { lesser, everyUs: ELECTIONS_PER_PRIORITY_CHECK * config.pd.etcdElectionUs };
+    : { lowerPriority: lesser, everyUs: ELECTIONS_PER_PRIORITY_CHECK * config.pd.etcdElectionUs };
 }
 
 function etcdMember(
@@ -181,7 +181,7 @@ function leaderOf(world: World, what: 'serving' | 'leading'): ProcessId | null {
     const { health } = world.process(id);
     const pd = pdOf(world, id);
     if (health === 'down' || !pd.leading || (what === 'serving' && !pd.serving)) continue;
-    const rank = pd.electedAt * 2 + (health === 'up' ? 1 : 0);
+    const rank = pd.electedRevision * 2 + (health === 'up' ? 1 : 0);
     if (best === null || rank > best.rank) best = { id, rank };
   }
   return best === null ? null : best.id;

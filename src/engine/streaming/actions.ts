@@ -22,19 +22,19 @@ type Order = Result<readonly [ProcessId, Effect], RefusalStatement>;
 
 /** Builds an action handler that acts on all the streaming clusters concerned or on none, so that clusters side by side stay comparable. */
 function handler<K extends ActionKind>(
-  ordersOf: (action: ActionOf[K], at: ActionPreconditionState) => readonly Order[],
+  ordersOf: (action: ActionOf[K], state: ActionPreconditionState) => readonly Order[],
 ): ActionHandler<K> {
   return {
-    whyNot: (action, at) => {
-      if (at.scenario.cluster.streaming === undefined) return ['no.streaming'];
+    whyNot: (action, state) => {
+      if (state.scenario.cluster.streaming === undefined) return ['no.streaming'];
       return (
-        ordersOf(action, at)
-          .map((order) => (order.ok ? whyProcessIsNotUp(order.value[0], at.world) : order.error))
+        ordersOf(action, state)
+          .map((order) => (order.ok ? whyProcessIsNotUp(order.value[0], state.world) : order.error))
           .find((reason) => reason !== null) ?? null
       );
     },
-    perform: (action, at) => {
-      for (const order of ordersOf(action, at)) if (order.ok) send(...order.value, at);
+    perform: (action, ctx) => {
+      for (const order of ordersOf(action, ctx)) if (order.ok) send(...order.value, ctx);
     },
   };
 }
@@ -65,11 +65,11 @@ function inClusters(
 
 function toView(
   { view, stream }: { readonly view: string; readonly stream?: string },
-  at: ActionPreconditionState,
+  state: ActionPreconditionState,
   orderFor: (view: StoredView, cluster: StreamingCluster) => Order,
 ): Order[] {
   const parsed = parseViewName(view);
-  return inClusters(stream, at, (cluster) => {
+  return inClusters(stream, state, (cluster) => {
     const { views } = cluster.meta.version;
     const found = views.find(({ name }) => parsed.ok && name === parsed.value);
     return found === undefined ? fail(noSuchView(view, views)) : orderFor(found, cluster);
@@ -77,19 +77,21 @@ function toView(
 }
 
 export const STREAM_HANDLERS = {
-  sql: handler<'sql'>(({ text, stream }, at) => {
+  sql: handler<'sql'>(({ text, stream }, state) => {
     const parsed = parseSql(text);
     return parsed.ok
-      ? inClusters(stream, at, ({ spec }) => ok([frontendProcessOf(spec.id), { kind: 'stream.sql', text }]))
+      ? inClusters(stream, state, ({ spec }) =>
+          ok([frontendProcessOf(spec.id), { kind: 'stream.sql', text }]),
+        )
       : [parsed];
   }),
-  slowView: handler<'slowView'>((action, at) =>
-    toView(action, at, (view, cluster) =>
+  slowView: handler<'slowView'>((action, state) =>
+    toView(action, state, (view, cluster) =>
       ok([cluster.processOf(view), () => cluster.setCost(view, action.rowUs)]),
     ),
   ),
-  failActor: handler<'failActor'>((action, at) =>
-    toView(action, at, (view, cluster) => {
+  failActor: handler<'failActor'>((action, state) =>
+    toView(action, state, (view, cluster) => {
       const actor = cluster.actorOf(view)?.id;
       return actor === undefined
         ? fail(['no.actor', view.name])
@@ -117,7 +119,7 @@ export const STREAM_HANDLERS = {
         : fail(['no.last-node', process]),
     ];
   }),
-  failCommit: handler<'failCommit'>(({ stream }, at) =>
-    inClusters(stream, at, ({ spec }) => ok([metaProcessOf(spec.id), { kind: 'stream.fail-commit' }])),
+  failCommit: handler<'failCommit'>(({ stream }, state) =>
+    inClusters(stream, state, ({ spec }) => ok([metaProcessOf(spec.id), { kind: 'stream.fail-commit' }])),
   ),
 };

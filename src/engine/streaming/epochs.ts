@@ -41,8 +41,8 @@ export function displayedEpochsOf(view: StoredView, cluster: StreamingCluster): 
 function stateOf(epoch: Epoch, view: StoredView, cluster: StreamingCluster): ViewEpochStatus['state'] {
   const { meta } = cluster;
   if (epoch <= view.committed) {
-    const isOwed = readersOf(view, meta.version).some((reader) => cursorOn(view, reader) < epoch);
-    return epoch > view.logFrom && isOwed ? 'logged' : 'committed';
+    const isUnread = readersOf(view, meta.version).some((reader) => cursorOn(view, reader) < epoch);
+    return epoch > view.logFrom && isUnread ? 'logged' : 'committed';
   }
   const { restart, pending } = meta.job(view);
   const actor = cluster.actorOf(view);

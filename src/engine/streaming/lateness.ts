@@ -116,7 +116,7 @@ function holderAmong<T extends { readonly view: StoredView; readonly share: Pend
   cluster: StreamingCluster,
 ): T | undefined {
   if (cluster.spec.barrierRpc === 'stream') return open[0];
-  return open.find(({ view, share }) => cluster.actorOf(view)?.owes(share.epoch) ?? true) ?? open[0];
+  return open.find(({ view, share }) => cluster.actorOf(view)?.isUnreported(share.epoch) ?? true) ?? open[0];
 }
 
 function ofActor(view: StoredView, cluster: StreamingCluster): Chain {

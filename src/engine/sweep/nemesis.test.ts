@@ -31,7 +31,7 @@ function scenarioOf(seed: number): ScenarioDoc {
   return { ...scenario, seed, workload, commands: [], beats: [], untilUs: 60 * S, stopWhenDrained: true };
 }
 
-function trouble(rng: Rng, frame: Frame, step: number): Action[] {
+function injectFaults(rng: Rng, frame: Frame, step: number): Action[] {
   const regions = frame.regions.filter((region) => region.cluster === 'upstream');
   const region = regions[rng.below(regions.length)]?.id ?? 1;
   const process = frame.processes[rng.below(frame.processes.length)]?.id ?? 'store-1';
@@ -81,7 +81,7 @@ describe('the whole system under trouble', () => {
     const rng = Rng.fromSeed(seed).fork('nemesis');
     for (let at = S, step = 0; at < TROUBLE_UNTIL_US; at += rng.between(100 * MS, 800 * MS), step++) {
       engine.advance(at);
-      for (const action of trouble(rng, engine.frame(), step)) engine.act(action);
+      for (const action of injectFaults(rng, engine.frame(), step)) engine.act(action);
     }
     for (const action of healing(engine.frame()))
       expect(engine.act(action)).toEqual({ ok: true, value: null });

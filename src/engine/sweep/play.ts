@@ -25,7 +25,7 @@ const IDLE_ELECTIONS = 5;
  */
 export function playRandomActions(engine: Engine, mix: FaultInjector): void {
   engine.expectCommands(true);
-  trouble(engine, mix);
+  injectFaults(engine, mix);
   engine.expectCommands(false);
   wait(engine, mix, () => isEven(engine));
 }
@@ -37,7 +37,7 @@ export function playRandomActions(engine: Engine, mix: FaultInjector): void {
 export function playNemesis(engine: Engine, nemesis: Nemesis): boolean {
   const scriptEndsAt = endOfScript(engine.doc);
   engine.expectCommands(true);
-  trouble(engine, nemesis);
+  injectFaults(engine, nemesis);
   engine.advance(scriptEndsAt);
   // Delay the probe requests of `expectRecovery` as long as possible, since one Region may get stuck while the others settle.
   const latestAt = engine.at + noProgressTimeoutUs(engine.doc);
@@ -46,8 +46,8 @@ export function playNemesis(engine: Engine, nemesis: Nemesis): boolean {
   engine.advance(engine.at + 1 + collectedAfterUs(engine.doc));
   const isDemanded = engine.act({ do: 'expectRecovery' }).ok;
   engine.expectCommands(false);
-  wait(engine, nemesis, () => (isDemanded ? !engine.owesRecovery && engine.atRest : isEven(engine)));
-  return isDemanded && !engine.owesRecovery && nemesis.ending.isOver && !nemesis.ending.hasFailed;
+  wait(engine, nemesis, () => (isDemanded ? !engine.isCheckingRecovery && engine.atRest : isEven(engine)));
+  return isDemanded && !engine.isCheckingRecovery && nemesis.ending.isOver && !nemesis.ending.hasFailed;
 }
 
 /**
@@ -63,7 +63,7 @@ export function playUntilIdle(engine: Engine, untilUs: SimTime): boolean {
     engine.advance(Math.min(untilUs, engine.at + LOOK_EVERY_US));
     if (isEven(engine)) return true;
   }
-  if (engine.act({ do: 'expectRecovery' }).ok) wait(engine, null, () => !engine.owesRecovery);
+  if (engine.act({ do: 'expectRecovery' }).ok) wait(engine, null, () => !engine.isCheckingRecovery);
   return false;
 }
 
@@ -92,7 +92,7 @@ function wait(engine: Engine, healer: FaultInjector | null, isDone: () => boolea
   }
 }
 
-function trouble(engine: Engine, nemesis: FaultInjector): void {
+function injectFaults(engine: Engine, nemesis: FaultInjector): void {
   let endUs = nemesis.untilUs;
   for (;;) {
     const goal = () => Math.min(nemesis.nextAt, endUs);

@@ -25,9 +25,9 @@ export function replayableFailure(
   scenario: ScenarioDoc,
   played: Engine,
   at: SimTime,
-): { readonly scenario: ScenarioDoc; readonly print: LinkFingerprint; readonly events: number } {
+): { readonly scenario: ScenarioDoc; readonly linkFingerprint: LinkFingerprint; readonly events: number } {
   const refused = refusedCommandIndexes(played);
-  if (refused.length === 0) return { scenario, print: played.print(at), events: 0 };
+  if (refused.length === 0) return { scenario, linkFingerprint: played.linkFingerprint(at), events: 0 };
   const kept = { ...scenario, commands: scenario.commands.filter((_, i) => !refused.includes(i)) };
   // Replay without the refused commands to get the new fingerprint, since each refusal had left a trace record.
   const built = createEngine(kept, { history: false });
@@ -37,5 +37,5 @@ export function replayableFailure(
   } catch {
     // The failure may be an error in a server or a check, which the fingerprint stops short of.
   }
-  return { scenario: kept, print: built.value.print(at), events: built.value.events };
+  return { scenario: kept, linkFingerprint: built.value.linkFingerprint(at), events: built.value.events };
 }

@@ -17,7 +17,7 @@ export interface RuleOffRunResult {
   /** The ids of the violated checks, each once, in order of time. */
   readonly violated: readonly string[];
   /** The run's outcome in English if it is `degraded`; otherwise null. */
-  readonly trouble: string | null;
+  readonly problem: string | null;
 }
 
 /** Plays a scenario until soon after one of the checks `wanted` is violated, or else to its end. Fails if the cluster cannot be built. */
@@ -40,12 +40,12 @@ export function playUntilViolation(
     }
   } catch {
     look();
-    return ok({ violated: [...found, BROKEN], trouble: null });
+    return ok({ violated: [...found, BROKEN], problem: null });
   }
   const { outcome } = engine.report();
   const sentences =
     outcome.result === 'degraded'
       ? describeOutcome(outcome).map((each) => formatStatement(each, english))
       : null;
-  return ok({ violated: [...found], trouble: sentences?.join(' ') ?? null });
+  return ok({ violated: [...found], problem: sentences?.join(' ') ?? null });
 }

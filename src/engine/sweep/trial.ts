@@ -46,7 +46,7 @@ export interface SeedTrialResult extends Pick<Report, 'damage' | 'notJudged'> {
    */
   readonly scenario: ScenarioDoc | null;
   /** The trace fingerprint for the shareable link that replays the failure. */
-  readonly print: LinkFingerprint;
+  readonly linkFingerprint: LinkFingerprint;
   readonly events: number;
   readonly commands: number;
   /**
@@ -125,10 +125,17 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Seed
   const played = scenarioToReplay(scenario, judged, engine, failure, isCutShort);
   const link =
     failure === null
-      ? { scenario: played, print: engine.print(0) }
+      ? { scenario: played, linkFingerprint: engine.linkFingerprint(0) }
       : replayableFailure(played, engine, failure.at);
   return ok({
-    ...{ seed: scenario.seed, failure, result, notJudged, damage: report.damage, print: link.print },
+    ...{
+      seed: scenario.seed,
+      failure,
+      result,
+      notJudged,
+      damage: report.damage,
+      linkFingerprint: link.linkFingerprint,
+    },
     scenario: failure === null && options.keepScenario !== true ? null : link.scenario,
     events: engine.events,
     commands: engine.doc.commands.length,

@@ -128,10 +128,10 @@ function ofTransactions(place: FaultInjectionTarget): Operation[] {
   const bank = firstBankWorkload(scenario);
   if (bank === undefined) return [];
   const own = rng.fork('transactions');
-  const at = own.below(bank.accounts);
-  const account = (bank.firstAccount ?? 0) + at;
+  const offset = own.below(bank.accounts);
+  const account = (bank.firstAccount ?? 0) + offset;
   const [holder, waiter] = ['a', 'b'].map((name) => `${name}-${own.below(1_000_000)}`) as [string, string];
-  const rows = own.between(1, Math.min(40, bank.accounts - at));
+  const rows = own.between(1, Math.min(40, bank.accounts - offset));
   const holds: Operation = [
     { do: 'txnBegin', txn: holder },
     { do: 'txnUpdate', txn: holder, account, rows, rowBytes: pick([0, 9_000], own) },

@@ -42,10 +42,10 @@ export function fitRegion<R extends Replica>(
     return { fits: [fitOf(only, replicas)], orphans: [] };
   // Memoise the best assignment for the remaining placement rules, because many choices leave them the same replicas.
   const known = new Map<number, RegionFit<R>>();
-  const fitFrom = (at: number, free: readonly R[]): RegionFit<R> => {
-    const rule = rules[at];
+  const fitFrom = (index: number, free: readonly R[]): RegionFit<R> => {
+    const rule = rules[index];
     if (rule === undefined) return { fits: [], orphans: free };
-    const key = free.reduce((bits, each) => bits | (1 << replicas.indexOf(each)), 0) * rules.length + at;
+    const key = free.reduce((bits, each) => bits | (1 << replicas.indexOf(each)), 0) * rules.length + index;
     let best = known.get(key);
     if (best !== undefined) return best;
     const candidates = free.filter((each) => meetsConstraints(each, rule.constraints));
@@ -53,7 +53,7 @@ export function fitRegion<R extends Replica>(
       const own = fitOf(rule, chosen);
       if (best !== undefined && compareFits([own], best.fits) < 0) continue;
       const rest = fitFrom(
-        at + 1,
+        index + 1,
         free.filter((each) => !chosen.includes(each)),
       );
       const fits = [own, ...rest.fits];

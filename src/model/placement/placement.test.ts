@@ -17,7 +17,7 @@ import {
 const LEVELS = ['zone', 'host'];
 
 /** Makes a replica whose name gives its labels: `a1` is in zone a, on host 1. */
-function at(name: string, role: Replica['role'] = 'follower') {
+function replicaIn(name: string, role: Replica['role'] = 'follower') {
   return { name, role, labels: { zone: name.slice(0, 1), host: name.slice(1) } };
 }
 
@@ -41,7 +41,7 @@ describe('labels', () => {
     ['exists', 'constructor', false],
     ['notExists', 'host', false],
   ] as const)('%s %s: %s', (op, key, meets) => {
-    expect(meetsConstraints(at('a1'), [{ key, op, values: ['a'] }])).toBe(meets);
+    expect(meetsConstraints(replicaIn('a1'), [{ key, op, values: ['a'] }])).toBe(meets);
   });
 
   it.each(['engine', 'exclusive', '$mode'])('%s must be asked for', (key) => {
@@ -51,8 +51,8 @@ describe('labels', () => {
   });
 
   it('weigh a zone above all hosts, and know neither case nor what is missing', () => {
-    expect(isolationScore([at('a1'), at('a2'), at('b1')], LEVELS)).toBe(201);
-    expect(distinctScore(at('a1'), [at('A1'), { labels: {} }], LEVELS)).toBe(0);
+    expect(isolationScore([replicaIn('a1'), replicaIn('a2'), replicaIn('b1')], LEVELS)).toBe(201);
+    expect(distinctScore(replicaIn('a1'), [replicaIn('A1'), { labels: {} }], LEVELS)).toBe(0);
   });
 
   it('are read from text', () => {
@@ -92,7 +92,7 @@ describe('the rules of a range', () => {
       leaderZoneRules(
         'b',
         defaultRule(count),
-        stores.split(' ').map((name) => at(name)),
+        stores.split(' ').map((name) => replicaIn(name)),
       ).map((each) => `${each.id} ${each.count}`);
     expect(counts(3, 'a1 a2 b1 b2 c1')).toEqual(['leader 1', 'other-zones 2']);
     expect(counts(5, 'a1 a2 b1 b2 c1 c2')).toEqual(['leader 1', 'leader-zone 1', 'other-zones 3']);
@@ -104,16 +104,23 @@ describe('a fit', () => {
   const three = defaultRule(3, { locationLabels: LEVELS });
 
   it('leaves over the worst isolated, and of equals the last', () => {
-    expect(names(fitRegion([at('a1'), at('a2'), at('b1'), at('c1')], [three]).orphans)).toBe('a2');
+    expect(
+      names(fitRegion([replicaIn('a1'), replicaIn('a2'), replicaIn('b1'), replicaIn('c1')], [three]).orphans),
+    ).toBe('a2');
   });
 
   it('puts roles before isolation', () => {
-    expect(names(fitRegion([at('c1', 'learner'), at('a1'), at('a2'), at('b1')], [three]).orphans)).toBe('c1');
+    expect(
+      names(
+        fitRegion([replicaIn('c1', 'learner'), replicaIn('a1'), replicaIn('a2'), replicaIn('b1')], [three])
+          .orphans,
+      ),
+    ).toBe('c1');
   });
 
   it('leaves a later rule the replica that it needs', () => {
     const fit = fitRegion(
-      [at('a1', 'leader'), at('b1')],
+      [replicaIn('a1', 'leader'), replicaIn('b1')],
       [rule('any'), rule('a', { constraints: inZone('a') })],
     );
     expect(fit.fits.map(({ replicas }) => names(replicas))).toEqual(['b1', 'a1']);
@@ -121,20 +128,18 @@ describe('a fit', () => {
   });
 
   it('allows a move that isolates no worse', () => {
-    const from = at('a1');
-    const fit = fitRegion([from, at('b1'), at('c1')], [three]);
-    expect([at('a2'), at('d1'), at('b2')].map((to) => mayReplaceReplica(fit, from, to))).toEqual([
-      true,
-      true,
-      false,
-    ]);
+    const from = replicaIn('a1');
+    const fit = fitRegion([from, replicaIn('b1'), replicaIn('c1')], [three]);
+    expect(
+      [replicaIn('a2'), replicaIn('d1'), replicaIn('b2')].map((to) => mayReplaceReplica(fit, from, to)),
+    ).toEqual([true, true, false]);
   });
 });
 
 describe('the stores for a replica', () => {
   const [others, stores] = [
-    [at('a1'), at('b1')],
-    [at('a1'), at('a2'), at('b2')],
+    [replicaIn('a1'), replicaIn('b1')],
+    [replicaIn('a1'), replicaIn('a2'), replicaIn('b2')],
   ];
 
   it('are all of the best isolated, and none below the isolation level', () => {

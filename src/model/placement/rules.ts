@@ -120,8 +120,8 @@ export function buildRuleList(
     const overridesGroups = byId.get(group)?.override === true;
     const stays = (earlier: PlacementRule): boolean =>
       ruleGroupOf(earlier) === group ? rule.override !== true : !overridesGroups;
-    for (let at = indexOf(list, startKey); ; at++) {
-      const range = list[at];
+    for (let index = indexOf(list, startKey); ; index++) {
+      const range = list[index];
       if (range === undefined || (endKey !== '' && range.startKey >= endKey)) break;
       range.rules = [...range.rules.filter(stays), rule];
     }
@@ -131,16 +131,16 @@ export function buildRuleList(
 
 /** Returns the rules that apply to a Region's range; none if the range crosses a rule's boundary, where PD must split it first. */
 export function rulesForRange(list: RulesByKeyRange, range: KeyRange): readonly PlacementRule[] {
-  const at = indexOf(list, range.startKey);
-  const next = list[at + 1];
-  return next !== undefined && isBeforeEnd(next.startKey, range) ? [] : (list[at]?.rules ?? []);
+  const index = indexOf(list, range.startKey);
+  const next = list[index + 1];
+  return next !== undefined && isBeforeEnd(next.startKey, range) ? [] : (list[index]?.rules ?? []);
 }
 
 /** Returns the start and end keys of placement rules that lie inside a key range. */
 export function ruleBoundsIn(list: RulesByKeyRange, range: KeyRange): string[] {
   const bounds: string[] = [];
-  for (let at = indexOf(list, range.startKey) + 1; ; at++) {
-    const key = list[at]?.startKey;
+  for (let index = indexOf(list, range.startKey) + 1; ; index++) {
+    const key = list[index]?.startKey;
     if (key === undefined || !isBeforeEnd(key, range)) return bounds;
     bounds.push(key);
   }

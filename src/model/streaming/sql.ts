@@ -96,7 +96,7 @@ const RESERVED =
 
 class Parser {
   private readonly tokens: readonly RegExpExecArray[];
-  private at = 0;
+  private position = 0;
 
   constructor(private readonly text: string) {
     this.tokens = [...text.matchAll(TOKEN)];
@@ -106,7 +106,7 @@ class Parser {
     const is = this.oneOf(['select', 'create', 'drop', 'alter', 'set', 'show', 'flush', 'recover']);
     switch (is) {
       case 'select':
-        this.at--;
+        this.position--;
         return { is, select: this.select(DEFAULT_DATABASE) };
       case 'create':
         return { is, view: this.definition() };
@@ -219,7 +219,7 @@ class Parser {
   }
 
   private item(): Select['items'][number] {
-    if (this.tokens[this.at + 1]?.[0] !== '(') {
+    if (this.tokens[this.position + 1]?.[0] !== '(') {
       const column = this.column();
       return { fn: 'value', column, as: this.take('as') ? this.name() : lastPart(column) };
     }
@@ -254,7 +254,7 @@ class Parser {
   private rowCost(): number {
     const us = parseDuration(this.next.slice(1, -1)) ?? 0;
     if (!this.next.startsWith("'") || us < 1 || us > STREAM_LIMITS.rowUs) this.reject("'1us' … '10s'");
-    this.at++;
+    this.position++;
     return us;
   }
 
@@ -283,12 +283,12 @@ class Parser {
 
   private take(word: string): boolean {
     if (this.next !== word) return false;
-    this.at++;
+    this.position++;
     return true;
   }
 
   private pass(): string {
-    return this.tokens[this.at++]?.[0] ?? '';
+    return this.tokens[this.position++]?.[0] ?? '';
   }
 
   private reject(expected: string): never {
@@ -301,11 +301,11 @@ class Parser {
   }
 
   private get next(): string {
-    return this.tokens[this.at]?.[0].toLowerCase() ?? '';
+    return this.tokens[this.position]?.[0].toLowerCase() ?? '';
   }
 
   private get offset(): number {
-    return this.tokens[this.at]?.index ?? this.text.length;
+    return this.tokens[this.position]?.index ?? this.text.length;
   }
 
   private get atName(): boolean {

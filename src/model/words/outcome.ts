@@ -64,7 +64,7 @@ type SummarySentences = {
   'outcome.starting': [name: ReplicationTargetName];
   'outcome.follows': [name: ReplicationTargetName, lagMs: number];
   'outcome.has-all': [name: ReplicationTargetName];
-  'outcome.behind': [name: ReplicationTargetName, lagMs: number, lacking: number, isOnlyTrouble: boolean];
+  'outcome.behind': [name: ReplicationTargetName, lagMs: number, lacking: number, isOnlyProblem: boolean];
   'outcome.in-error': [id: string, sinceMs: number, restarts: number, why: DeliveryReason | CauseStatement];
   'outcome.stopped': [id: string, sinceMs: number, lagMs: number];
   'outcome.has-failed': [id: string, sinceMs: number, why: DeliveryReason | CauseStatement];
@@ -174,8 +174,8 @@ export const outcomeWords: TranslationsFor<OutcomeSentences> = {
   'outcome.starting': (name) => `${capital(name)} has received nothing yet.`,
   'outcome.follows': (name, lagMs) => `${capital(name)} is ${formatRoundedMs(lagMs)} behind.`,
   'outcome.has-all': (name) => `${capital(name)} has every change.`,
-  'outcome.behind': (name, lagMs, lacking, isOnlyTrouble) =>
-    `${isOnlyTrouble ? `Every write was answered, but ${name}` : capital(name)} is ${formatRoundedMs(lagMs)} behind${lacking > 0 ? ` and lacks changes of ${countWithNoun(lacking, 'key')}` : ''}.`,
+  'outcome.behind': (name, lagMs, lacking, isOnlyProblem) =>
+    `${isOnlyProblem ? `Every write was answered, but ${name}` : capital(name)} is ${formatRoundedMs(lagMs)} behind${lacking > 0 ? ` and lacks changes of ${countWithNoun(lacking, 'key')}` : ''}.`,
   'outcome.in-error': (id, sinceMs, restarts, why) =>
     `Changefeed ${id} has been in error since ${formatRoundedMs(sinceMs)}${restarts > 0 ? `, with ${countWithNoun(restarts, 'restart')}` : ''}: ${why}.`,
   'outcome.stopped': (id, sinceMs, lagMs) =>

@@ -111,7 +111,8 @@ export function restartCauseText(cause: RestartCause, culprit: string): string {
 }
 
 export const streamWords: TranslationsFor<StreamSentences> = {
-  'sql.syntax': (at, expected, got) => `syntax error at character ${at}: expected ${expected}, got ${got}`,
+  'sql.syntax': (offset, expected, got) =>
+    `syntax error at character ${offset}: expected ${expected}, got ${got}`,
   'sql.no-view': (view, all) => `there is no view ${view}; there are ${all}`,
   'sql.no-column': (column, all) => `there is no column ${column}; there are ${all}`,
   'sql.no-node': (node, nodes) => `there is no compute node ${node}; expected 1 to ${nodes}`,

@@ -4,8 +4,8 @@ import type { RuleId } from '../config.ts';
 import { describeConfig } from '../membership-config.ts';
 import type { AgentPolicy, RelayMode, RelaySettings, SnapshotSource } from '../relay.ts';
 import type { ConfChangeSingle, ConfChangeTransition, Snapshot } from '../types.ts';
-import { Broken, Oracle, type Property } from './oracle.ts';
-import { reportLostSnapshots, strands, swapAll, wouldEmpty } from './membership.ts';
+import { PropertyViolation, Oracle, type Property } from './oracle.ts';
+import { reportLostSnapshots, removesMajority, swapAll, wouldEmpty } from './membership.ts';
 import {
   playFigure8,
   playJointCut,
@@ -14,8 +14,8 @@ import {
   playRivals,
   playSilence,
 } from './plays.ts';
-import { PROFILES, WEIGHTS, wheelOf, type Action, type Profile } from './profiles.ts';
-import { Stage } from './stage.ts';
+import { PROFILES, WEIGHTS, weightedActions, type Action, type Profile } from './profiles.ts';
+import { FuzzCluster } from './cluster.ts';
 import { BASE, FuzzPeer, type FuzzSettings } from './world.ts';
 
 /** The options of one random history. */
@@ -65,10 +65,10 @@ export function runHistory(seed: number, options: HistoryOptions = DEFAULT_HISTO
   let broken: Property | null = null;
   let message = '';
   try {
-    history.chaos();
-    history.calm();
+    history.runFaults();
+    history.healAndConverge();
   } catch (error) {
-    if (error instanceof Broken) {
+    if (error instanceof PropertyViolation) {
       broken = error.property;
     } else if (error instanceof AssertionError) {
       broken = 'assertion';
@@ -77,19 +77,19 @@ export function runHistory(seed: number, options: HistoryOptions = DEFAULT_HISTO
     }
     message = error.message;
   }
-  return { seed, broken, message, ...history.figures() };
+  return { seed, broken, message, ...history.totals() };
 }
 
 class History {
   private readonly options: HistoryOptions;
   private readonly rng: Rng;
   private readonly profile: Profile;
-  private readonly wheel: readonly Action[];
+  private readonly weightedActions: readonly Action[];
   private readonly oracle: Oracle;
-  private readonly stage: Stage;
+  private readonly cluster: FuzzCluster;
   private readonly votesCarryCommit: boolean;
   /** True if agents may have to fetch entries from disk before they forward them. */
-  private readonly readsLate: boolean;
+  private readonly fetchesAsync: boolean;
   private confChanges = 0;
   private reads = 0;
 
@@ -99,13 +99,13 @@ class History {
     const { rng } = this;
     const drawn = PROFILES[rng.below(PROFILES.length)] as Profile;
     this.profile = options.profile === 'random' ? drawn : options.profile;
-    this.wheel = wheelOf(WEIGHTS[this.profile]);
-    const voters = mostly(rng, 3, 5, 4);
+    this.weightedActions = weightedActions(WEIGHTS[this.profile]);
+    const voters = drawBiased(rng, 3, 5, 4);
     const total = voters + sparePeers(this.profile, voters);
     const settings = this.settings();
     this.oracle = new Oracle(BASE, settings.checkQuorum === true ? settings.electionTick : null);
-    this.stage = new Stage(rng, this.oracle);
-    this.readsLate = settings.asyncLogFetch === true;
+    this.cluster = new FuzzCluster(rng, this.oracle);
+    this.fetchesAsync = settings.asyncLogFetch === true;
     this.votesCarryCommit = settings.voteCarriesCommit === true;
     const ids = Array.from({ length: voters }, (_, i) => i + 1);
     const first: Snapshot = {
@@ -115,12 +115,12 @@ class History {
       data: { bytes: 1, text: '0' },
     };
     for (let id = 1; id <= total; id++) {
-      this.stage.peers.push(
+      this.cluster.peers.push(
         new FuzzPeer(id, settings, rng.fork(`peer ${id}`), this.oracle, id <= voters ? first : null),
       );
     }
-    this.stage.heal();
-    if (settings.relay !== null) this.stage.placeInZones(rng.fork('zones'));
+    this.cluster.heal();
+    if (settings.relay !== null) this.cluster.placeInZones(rng.fork('zones'));
   }
 
   private settings(): FuzzSettings {
@@ -161,60 +161,60 @@ class History {
     return { relay, asyncLogFetch: rng.chance(1, 2) };
   }
 
-  figures(): Omit<HistoryReport, 'seed' | 'broken' | 'message'> {
+  totals(): Omit<HistoryReport, 'seed' | 'broken' | 'message'> {
     return {
       committed: this.oracle.maxCommitted - BASE,
-      terms: Math.max(...this.stage.peers.map((peer) => peer.raw.term)),
+      terms: Math.max(...this.cluster.peers.map((peer) => peer.raw.term)),
       confChanges: this.confChanges,
-      snapshots: this.stage.snapshots,
+      snapshots: this.cluster.snapshots,
       reads: this.reads,
-      relayed: this.stage.relayed,
+      relayed: this.cluster.relayed,
     };
   }
 
-  chaos(): void {
+  runFaults(): void {
     for (let i = 0; i < this.options.actions; i++) {
-      const peer = this.stage.pick();
+      const peer = this.cluster.pick();
       this.act(peer);
       this.oracle.observe(peer.raw);
       if (i % 64 === 63) this.checkLogs();
-      if (this.readsLate && i % 500 === 499) playLateRelay(this.stage);
+      if (this.fetchesAsync && i % 500 === 499) playLateRelay(this.cluster);
     }
     this.checkLogs();
   }
 
   private checkLogs(): void {
-    this.oracle.checkLogMatching(this.stage.peers.map((peer) => peer.raw));
+    this.oracle.checkLogMatching(this.cluster.peers.map((peer) => peer.raw));
   }
 
   private act(peer: FuzzPeer): void {
     const { rng } = this;
     const { raw } = peer;
-    const action = this.wheel[rng.below(this.wheel.length)] as Action;
+    const action = this.weightedActions[rng.below(this.weightedActions.length)] as Action;
     switch (action) {
       case 'deliver':
-        return this.stage.deliverOne();
+        return this.cluster.deliverOne();
       case 'work':
-        return this.stage.workOf(peer);
+        return this.cluster.doOneTask(peer);
       case 'tick':
-        return this.stage.tick(peer);
+        return this.cluster.tick(peer);
       case 'tick-all':
-        for (const other of this.stage.peers) {
-          this.stage.tick(other);
+        for (const other of this.cluster.peers) {
+          this.cluster.tick(other);
         }
         return;
       case 'propose':
-        return this.stage.propose(rng.chance(3, 4) ? (this.stage.leader() ?? peer) : peer, 80);
+        return this.cluster.propose(rng.chance(3, 4) ? (this.cluster.leader() ?? peer) : peer, 80);
       case 'partition':
         return this.partition();
       case 'heal':
         // A leader's view of the zones can change at any time.
-        this.stage.placeInZones();
-        return this.stage.heal();
+        this.cluster.placeInZones();
+        return this.cluster.heal();
       case 'change-members':
         return this.changeMembers(peer);
       case 'transfer':
-        raw.transferLeader(this.stage.pick().id);
+        raw.transferLeader(this.cluster.pick().id);
         return;
       case 'campaign':
         return raw.campaign();
@@ -228,48 +228,48 @@ class History {
         raw.forgetLeader();
         return;
       case 'settle':
-        return this.stage.settle(peer);
+        return this.cluster.settle(peer);
       case 'crash':
         return peer.crash();
       case 'figure-8':
-        return playFigure8(this.stage);
+        return playFigure8(this.cluster);
       case 'rivals':
-        return playRivals(this.stage);
+        return playRivals(this.cluster);
       case 'silence':
-        return playSilence(this.stage);
+        return playSilence(this.cluster);
       case 'late-answer':
-        return playLateAnswer(this.stage);
+        return playLateAnswer(this.cluster);
       case 'joint-cut':
-        if (playJointCut(this.stage, this.votesCarryCommit)) this.confChanges++;
+        if (playJointCut(this.cluster, this.votesCarryCommit)) this.confChanges++;
         return;
     }
   }
 
   private read(peer: FuzzPeer): void {
     this.reads++;
-    this.stage.read(peer);
+    this.cluster.read(peer);
   }
 
   private report(peer: FuzzPeer): void {
-    const other = this.stage.pick().id;
+    const other = this.cluster.pick().id;
     if (this.rng.chance(1, 2)) peer.raw.reportUnreachable(other);
     else peer.raw.reportSnapshot(other, this.rng.chance(1, 2));
   }
 
   private changeMembers(peer: FuzzPeer): void {
     const { rng } = this;
-    const target = this.stage.leader() ?? peer;
+    const target = this.cluster.leader() ?? peer;
     const changes: ConfChangeSingle[] = [];
     const swap = this.profile === 'membership' && rng.chance(1, 3);
     const count = swap ? 0 : changeCount(rng);
-    if (swap) changes.push(...swapAll(target, this.stage.peers));
+    if (swap) changes.push(...swapAll(target, this.cluster.peers));
     for (let i = 0; i < count; i++) {
-      const type = mostly(rng, 'add-node', 'remove-node', 'add-learner-node');
-      changes.push({ type, nodeId: this.stage.pick().id });
+      const type = drawBiased(rng, 'add-node', 'remove-node', 'add-learner-node');
+      changes.push({ type, nodeId: this.cluster.pick().id });
     }
-    if (wouldEmpty(target, changes) || (!this.votesCarryCommit && strands(target, changes))) return;
+    if (wouldEmpty(target, changes) || (!this.votesCarryCommit && removesMajority(target, changes))) return;
     this.confChanges++;
-    const transition: ConfChangeTransition = mostly(rng, 'auto', 'joint-implicit', 'joint-explicit');
+    const transition: ConfChangeTransition = drawBiased(rng, 'auto', 'joint-implicit', 'joint-explicit');
     if (count === 1 && rng.chance(1, 2)) {
       target.raw.proposeConfChange({ ...(changes[0] as ConfChangeSingle), v: 1, context: null });
     } else {
@@ -284,32 +284,32 @@ class History {
   }
 
   private partition(): void {
-    const leader = this.stage.leader();
+    const leader = this.cluster.leader();
     if (this.profile === 'membership' && leader !== null && this.rng.chance(1, 2)) {
       // Put the leader and the joining peers on one side, and the other old voters on the other.
       const old = [...leader.raw.config.incoming, ...leader.raw.config.outgoing];
-      this.stage.split(({ id }) => (id !== leader.id && old.includes(id) ? 1 : 0));
+      this.cluster.split(({ id }) => (id !== leader.id && old.includes(id) ? 1 : 0));
       return;
     }
     const groups = 2 + this.rng.below(2);
-    this.stage.split(() => this.rng.below(groups));
+    this.cluster.split(() => this.rng.below(groups));
   }
 
   /** Heals all faults, then requires that a leader is elected and that all members apply its whole log. */
-  calm(): void {
-    this.stage.heal();
+  healAndConverge(): void {
+    this.cluster.heal();
     const { rng } = this;
-    for (const peer of this.stage.peers) if (rng.chance(1, 3)) peer.crash();
+    for (const peer of this.cluster.peers) if (rng.chance(1, 3)) peer.crash();
     let proposed = false;
     for (let round = 0; round < CALM_ROUNDS_MAX; round++) {
-      const members = this.stage.members();
-      for (const peer of this.stage.peers) {
+      const members = this.cluster.members();
+      for (const peer of this.cluster.peers) {
         // A removed peer still responds, but must not disrupt the group by campaigning.
         if (!members.includes(peer)) peer.raw.setRandomizedElectionTimeout(Infinity);
-        this.stage.tick(peer);
+        this.cluster.tick(peer);
       }
-      for (let i = 0; i < 4; i++) this.stage.exchange();
-      const leader = this.stage.leader();
+      for (let i = 0; i < 4; i++) this.cluster.exchange();
+      const leader = this.cluster.leader();
       if (leader === null || !members.includes(leader)) continue;
       if (round % 8 === 7) reportLostSnapshots(leader);
       if (!proposed || !leader.raw.committedInTerm()) {
@@ -322,11 +322,11 @@ class History {
         return;
       }
     }
-    throw new Broken('no-progress', this.describeStuck());
+    throw new PropertyViolation('no-progress', this.describeStuck());
   }
 
   private describeStuck(): string {
-    const peers = this.stage.peers.map(
+    const peers = this.cluster.peers.map(
       ({ id, raw, machine }) =>
         `${id}: ${raw.role} term ${raw.term} lead ${raw.lead} log ${raw.firstIndex}-${raw.lastIndex} commit ${raw.committed} applied ${machine.applied} ${describeConfig(raw.config)}`,
     );
@@ -335,7 +335,7 @@ class History {
 }
 
 /** Returns `usual` in half of the draws, and each of the other two values in a quarter. */
-function mostly<const T>(rng: Rng, usual: T, second: T, third: T): T {
+function drawBiased<const T>(rng: Rng, usual: T, second: T, third: T): T {
   if (rng.chance(1, 2)) return usual;
   return rng.chance(1, 2) ? second : third;
 }

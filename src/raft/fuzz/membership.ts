@@ -18,7 +18,7 @@ export function reportLostSnapshots(leader: FuzzPeer): void {
  * True if the voters that stay are not a majority of the current voters. They may never learn that the change is committed: they would need
  * votes from removed peers, whose logs can be longer and who cannot lead. Votes that carry the commit index solve this (raft-rs).
  */
-export function strands(leader: FuzzPeer, changes: readonly ConfChangeSingle[]): boolean {
+export function removesMajority(leader: FuzzPeer, changes: readonly ConfChangeSingle[]): boolean {
   const { incoming } = leader.raw.config;
   const staying = new Set(incoming);
   for (const { type, nodeId } of changes) {

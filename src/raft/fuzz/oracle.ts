@@ -18,7 +18,7 @@ export type Property =
   | 'assertion';
 
 /** Thrown by the oracle at the moment a property breaks. */
-export class Broken extends Error {
+export class PropertyViolation extends Error {
   override readonly name = 'Broken';
   readonly property: Property;
 
@@ -29,7 +29,7 @@ export class Broken extends Error {
 }
 
 /** The oracle's record of one peer since the peer's last start. */
-interface Seen {
+interface PeerRecord {
   term: number;
   committed: number;
   /** The last term in which the peer was seen as leader. */
@@ -39,11 +39,11 @@ interface Seen {
 }
 
 /** The oracle's record of one leader's term: the configuration at its election, and the messages that reached it. */
-interface Term {
+interface LeaderTerm {
   readonly term: number;
   readonly config: MemberConfig;
   /** By peer, the leader's tick count when it last received a message from that peer. */
-  readonly heard: Map<PeerId, number>;
+  readonly lastMessageTick: Map<PeerId, number>;
   ticks: number;
   /** The target of the leader transfer in progress, or 0. */
   transferee: PeerId;
@@ -68,11 +68,11 @@ interface Search {
 export class Oracle {
   private readonly leaders = new Map<number, PeerId>();
   private readonly votes = new Map<string, PeerId>();
-  private readonly seen = new Map<PeerId, Seen>();
+  private readonly seen = new Map<PeerId, PeerRecord>();
   /** The entry at each committed index, as first seen on any peer. */
   private readonly committedLog: (Entry | undefined)[] = [];
   private readonly digests = new Map<number, number>();
-  private readonly led = new Map<PeerId, Term>();
+  private readonly leaderTerms = new Map<PeerId, LeaderTerm>();
   private search: Search | null = null;
   /** The index of the group's initial snapshot. Only later entries can be compared. */
   private readonly base: number;
@@ -88,40 +88,44 @@ export class Oracle {
   }
 
   /** Resets the record of a peer that starts or restarts, since a restart can lose state that was not durable. */
-  reborn(raw: RawNode): void {
+  onRestart(raw: RawNode): void {
     this.seen.set(raw.id, { term: raw.term, committed: raw.committed, ledTerm: 0, ledLast: 0 });
   }
 
   /** Checks a peer's state. Call this after every change to `raw`. */
   observe(raw: RawNode): void {
-    const seen = this.seen.get(raw.id) as Seen;
-    if (raw.term < seen.term) throw new Broken('commit-monotone', `${raw.id} went back to term ${raw.term}`);
+    const seen = this.seen.get(raw.id) as PeerRecord;
+    if (raw.term < seen.term)
+      throw new PropertyViolation('commit-monotone', `${raw.id} went back to term ${raw.term}`);
     seen.term = raw.term;
     if (raw.committed < seen.committed) {
-      throw new Broken('commit-monotone', `${raw.id} took back commit ${seen.committed} to ${raw.committed}`);
+      throw new PropertyViolation(
+        'commit-monotone',
+        `${raw.id} took back commit ${seen.committed} to ${raw.committed}`,
+      );
     }
     if (raw.applied > raw.committed)
-      throw new Broken('commit-monotone', `${raw.id} applied beyond its commit`);
+      throw new PropertyViolation('commit-monotone', `${raw.id} applied beyond its commit`);
     if (raw.committed > seen.committed) this.observeCommit(raw, seen);
     if (raw.role === 'leader') this.observeLeader(raw, seen);
     const leader = this.leaders.get(raw.term);
     if (leader !== undefined && raw.lead !== NONE && raw.lead !== leader) {
-      throw new Broken(
+      throw new PropertyViolation(
         'election-safety',
         `${raw.id} follows ${raw.lead} in term ${raw.term}, which ${leader} leads`,
       );
     }
   }
 
-  private observeCommit(raw: RawNode, seen: Seen): void {
+  private observeCommit(raw: RawNode, seen: PeerRecord): void {
     for (let index = Math.max(seen.committed + 1, raw.firstIndex); index <= raw.committed; index++) {
       const entry = raw.entryAt(index);
       if (entry === null)
-        throw new Broken('state-machine-safety', `${raw.id} committed ${index} without having it`);
+        throw new PropertyViolation('state-machine-safety', `${raw.id} committed ${index} without having it`);
       const first = this.committedLog[index];
       if (first === undefined) this.committedLog[index] = entry;
       else if (first !== entry) {
-        throw new Broken(
+        throw new PropertyViolation(
           'state-machine-safety',
           `${raw.id} committed entry ${index} of term ${entry.term}, another peer that of term ${first.term}`,
         );
@@ -131,37 +135,41 @@ export class Oracle {
     if (raw.committed > this.maxCommitted) this.maxCommitted = raw.committed;
   }
 
-  private observeLeader(raw: RawNode, seen: Seen): void {
+  private observeLeader(raw: RawNode, seen: PeerRecord): void {
     const leader = this.leaders.get(raw.term);
     if (leader === undefined) {
       this.leaders.set(raw.term, raw.id);
-      this.led.set(raw.id, {
+      this.leaderTerms.set(raw.id, {
         term: raw.term,
         config: raw.config,
-        heard: new Map(),
+        lastMessageTick: new Map(),
         ticks: 0,
         transferee: NONE,
         transferAt: 0,
       });
       this.checkComplete(raw);
     } else if (leader !== raw.id) {
-      throw new Broken('election-safety', `${leader} and ${raw.id} both lead term ${raw.term}`);
+      throw new PropertyViolation('election-safety', `${leader} and ${raw.id} both lead term ${raw.term}`);
     }
     if (seen.ledTerm === raw.term && raw.lastIndex < seen.ledLast) {
-      throw new Broken('leader-append-only', `leader ${raw.id} shortened its log to ${raw.lastIndex}`);
+      throw new PropertyViolation(
+        'leader-append-only',
+        `leader ${raw.id} shortened its log to ${raw.lastIndex}`,
+      );
     }
     seen.ledTerm = raw.term;
     seen.ledLast = raw.lastIndex;
-    const led = this.led.get(raw.id) as Term;
-    if (raw.leadTransferee !== NONE && raw.leadTransferee !== led.transferee) led.transferAt = led.ticks;
-    led.transferee = raw.leadTransferee;
+    const leaderTerms = this.leaderTerms.get(raw.id) as LeaderTerm;
+    if (raw.leadTransferee !== NONE && raw.leadTransferee !== leaderTerms.transferee)
+      leaderTerms.transferAt = leaderTerms.ticks;
+    leaderTerms.transferee = raw.leadTransferee;
   }
 
   private checkComplete(raw: RawNode): void {
     for (let index = Math.max(this.base + 1, raw.firstIndex); index <= this.maxCommitted; index++) {
       const committed = this.committedLog[index];
       if (committed !== undefined && raw.entryAt(index) !== committed) {
-        throw new Broken(
+        throw new PropertyViolation(
           'leader-completeness',
           `leader ${raw.id} of term ${raw.term} lacks committed entry ${index}`,
         );
@@ -184,7 +192,7 @@ export class Oracle {
           other.entry !== entry ||
           (previous >= 0 && other.previous >= 0 && other.previous !== previous)
         ) {
-          throw new Broken(
+          throw new PropertyViolation(
             'log-matching',
             `${other.id} and ${raw.id} differ at or before ${index} of term ${entry.term}`,
           );
@@ -202,14 +210,15 @@ export class Oracle {
 
   /** Counts a tick of `raw`, if it leads its current term. */
   observeTick(raw: RawNode): void {
-    const led = this.led.get(raw.id);
-    if (led !== undefined && led.term === raw.term) led.ticks++;
+    const leaderTerms = this.leaderTerms.get(raw.id);
+    if (leaderTerms !== undefined && leaderTerms.term === raw.term) leaderTerms.ticks++;
   }
 
   /** Records that a message was delivered. */
-  observeHanded(m: Message): void {
-    const led = this.led.get(m.to);
-    if (led !== undefined && m.term === led.term) led.heard.set(m.from, led.ticks);
+  observeDelivered(m: Message): void {
+    const leaderTerms = this.leaderTerms.get(m.to);
+    if (leaderTerms !== undefined && m.term === leaderTerms.term)
+      leaderTerms.lastMessageTick.set(m.from, leaderTerms.ticks);
   }
 
   /**
@@ -242,7 +251,7 @@ export class Oracle {
     }
     search.refused.add(m.index);
     if (search.refused.size > search.refusalsMax) {
-      throw new Broken(
+      throw new PropertyViolation(
         'probe-count',
         `${m.from} refused ${search.refused.size} appends of leader ${m.to}; the terms of their logs allow ${search.refusalsMax}`,
       );
@@ -251,16 +260,21 @@ export class Oracle {
 
   /** Checks that a snapshot goes only to a recently active peer. Skipped if the configuration has changed since the election. */
   private observeSnapshot(m: Message, from: RawNode): void {
-    const led = this.led.get(m.from);
-    if (led === undefined || led.term !== m.term || from.term !== m.term || from.config !== led.config)
+    const leaderTerms = this.leaderTerms.get(m.from);
+    if (
+      leaderTerms === undefined ||
+      leaderTerms.term !== m.term ||
+      from.term !== m.term ||
+      from.config !== leaderTerms.config
+    )
       return;
-    const heard = led.heard.get(m.to);
+    const lastMessageTick = leaderTerms.lastMessageTick.get(m.to);
     // A transfer resets the leader's timer, which delays the quorum check that would mark the peer inactive.
-    const silent = led.ticks - Math.max(heard ?? 0, led.transferAt);
-    if (heard === undefined || (this.silentTicks !== null && silent > this.silentTicks)) {
-      throw new Broken(
+    const silent = leaderTerms.ticks - Math.max(lastMessageTick ?? 0, leaderTerms.transferAt);
+    if (lastMessageTick === undefined || (this.silentTicks !== null && silent > this.silentTicks)) {
+      throw new PropertyViolation(
         'snapshot-to-the-silent',
-        `leader ${m.from} sent ${m.to} a snapshot ${heard === undefined ? 'and never heard' : `${led.ticks - heard} ticks after it last heard`} from it in term ${m.term}`,
+        `leader ${m.from} sent ${m.to} a snapshot ${lastMessageTick === undefined ? 'and never heard' : `${leaderTerms.ticks - lastMessageTick} ticks after it last heard`} from it in term ${m.term}`,
       );
     }
   }
@@ -270,7 +284,7 @@ export class Oracle {
     const before = this.votes.get(key);
     if (before === undefined) this.votes.set(key, m.to);
     else if (before !== m.to) {
-      throw new Broken(
+      throw new PropertyViolation(
         'one-vote-per-term',
         `${m.from} voted for ${before} and for ${m.to} in term ${m.term}`,
       );
@@ -282,13 +296,16 @@ export class Oracle {
     const before = this.digests.get(index);
     if (before === undefined) this.digests.set(index, digest);
     else if (before !== digest)
-      throw new Broken('state-machine-safety', `${id} has another state at index ${index}`);
+      throw new PropertyViolation('state-machine-safety', `${id} has another state at index ${index}`);
   }
 
   /** Checks that a read's `index` is at least `floor`, the highest commit index on any peer when the read began. */
   observeRead(id: PeerId, floor: number, index: number): void {
     if (index < floor)
-      throw new Broken('linearizable-read', `${id} answered a read at ${index}, committed was ${floor}`);
+      throw new PropertyViolation(
+        'linearizable-read',
+        `${id} answered a read at ${index}, committed was ${floor}`,
+      );
   }
 }
 

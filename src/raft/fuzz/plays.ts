@@ -1,7 +1,7 @@
 import { makeMessage } from '../message.ts';
 import type { ConfChangeSingle } from '../types.ts';
-import { strands, wouldEmpty } from './membership.ts';
-import type { Stage } from './stage.ts';
+import { removesMajority, wouldEmpty } from './membership.ts';
+import type { FuzzCluster } from './cluster.ts';
 import type { FuzzPeer } from './world.ts';
 
 /**
@@ -14,8 +14,8 @@ const ELECTION_ROUNDS = 12;
 const CAMPAIGNS = 4;
 
 /** Tries to elect `candidate` with the votes of `voters`, with all other peers isolated. Returns false if it fails. */
-function elect(stage: Stage, candidate: FuzzPeer, voters: readonly FuzzPeer[]): boolean {
-  stage.silence();
+function elect(stage: FuzzCluster, candidate: FuzzPeer, voters: readonly FuzzPeer[]): boolean {
+  stage.dropAllMessages();
   stage.split((peer) => (peer === candidate || voters.includes(peer) ? 0 : peer.id));
   for (let attempt = 0; attempt < CAMPAIGNS; attempt++) {
     // A leader of an older term would not campaign until it saw the newer term, so restart it.
@@ -33,7 +33,7 @@ function elect(stage: Stage, candidate: FuzzPeer, voters: readonly FuzzPeer[]): 
 }
 
 /** Runs one round of an election. Leaders do no work in it, so a new leader has sent nothing when the round ends. */
-function stepElection(stage: Stage): void {
+function stepElection(stage: FuzzCluster): void {
   for (let i = 0; i < 3 * stage.peers.length; i++) {
     const peer = stage.peers[i % stage.peers.length] as FuzzPeer;
     if (peer.raw.role !== 'leader') stage.settle(peer);
@@ -42,7 +42,7 @@ function stepElection(stage: Stage): void {
 }
 
 /** Makes `candidate` campaign among `voters`. Unlike {@link elect}, it does not change the network. */
-function campaignAmong(stage: Stage, candidate: FuzzPeer, voters: readonly FuzzPeer[]): void {
+function campaignAmong(stage: FuzzCluster, candidate: FuzzPeer, voters: readonly FuzzPeer[]): void {
   for (let attempt = 0; attempt < 2 && candidate.raw.role !== 'leader'; attempt++) {
     for (const voter of voters) voter.raw.forgetLeader();
     stage.campaign(candidate);
@@ -51,12 +51,12 @@ function campaignAmong(stage: Stage, candidate: FuzzPeer, voters: readonly FuzzP
 }
 
 /** Exchanges messages until the leader has committed its whole log, and stops before the followers learn the commit index. */
-function exchangeUntilCommitted(stage: Stage, leader: FuzzPeer): void {
+function exchangeUntilCommitted(stage: FuzzCluster, leader: FuzzPeer): void {
   for (let i = 0; i < 6 && leader.raw.committed < leader.raw.lastIndex; i++) stage.exchange();
 }
 
 /** Returns two random voters and a list of the remaining voters, or null if there are fewer than three. */
-function cast(stage: Stage): readonly [FuzzPeer, FuzzPeer, readonly FuzzPeer[]] | null {
+function pickVoters(stage: FuzzCluster): readonly [FuzzPeer, FuzzPeer, readonly FuzzPeer[]] | null {
   const { rng } = stage;
   const members = stage.members().filter((peer) => peer.raw.config.incoming.includes(peer.id));
   if (members.length < 3) return null;
@@ -66,33 +66,33 @@ function cast(stage: Stage): readonly [FuzzPeer, FuzzPeer, readonly FuzzPeer[]] 
 }
 
 /** Isolates a leader and proposes `count` entries, which no other peer receives. */
-function hoard(stage: Stage, peer: FuzzPeer, count: number): void {
+function proposeIsolated(stage: FuzzCluster, peer: FuzzPeer, count: number): void {
   stage.split((other) => (other === peer ? 1 : 0));
   for (let i = 0; i < count; i++) {
     stage.propose(peer, 4);
     if (stage.rng.chance(1, 2)) stage.settle(peer);
   }
   stage.settle(peer);
-  stage.silence();
+  stage.dropAllMessages();
 }
 
 /**
  * Plays figure 8 of the paper. A leads and appends entries without replicating them. B is elected without A and does the same. A is elected
  * without B and starts to replicate its old entries. Before A finishes, B is elected again.
  */
-export function playFigure8(stage: Stage): void {
+export function playFigure8(stage: FuzzCluster): void {
   const { rng } = stage;
-  const roles = cast(stage);
+  const roles = pickVoters(stage);
   if (roles === null) return;
   const [a, b, others] = roles;
   if (!elect(stage, a, [...others, b])) return;
   for (let i = rng.below(4); i > 0; i--) stage.exchange();
-  hoard(stage, a, 1 + rng.below(3));
+  proposeIsolated(stage, a, 1 + rng.below(3));
   if (!elect(stage, b, others)) return;
-  hoard(stage, b, rng.below(3));
+  proposeIsolated(stage, b, rng.below(3));
   if (rng.chance(1, 2)) a.crash();
   if (!elect(stage, a, others)) return;
-  stage.muddle(10 + rng.below(60));
+  stage.randomSteps(10 + rng.below(60));
   if (rng.chance(1, 2)) b.crash();
   if (rng.chance(1, 4)) a.crash();
   elect(stage, b, others);
@@ -103,19 +103,19 @@ export function playFigure8(stage: Stage): void {
  * Gives two rival leaders long divergent logs, elects one, and heals the network. To find where the logs match, the winner may use about
  * one probe per term, not one per entry.
  */
-export function playRivals(stage: Stage): void {
+export function playRivals(stage: FuzzCluster): void {
   const { rng } = stage;
-  const roles = cast(stage);
+  const roles = pickVoters(stage);
   if (roles === null) return;
   const [a, b, others] = roles;
   if (!elect(stage, a, [...others, b])) return;
   for (let i = 0; i < 3; i++) stage.exchange();
-  hoard(stage, a, 24 + rng.below(24));
+  proposeIsolated(stage, a, 24 + rng.below(24));
   if (!elect(stage, b, others)) return;
-  hoard(stage, b, 24 + rng.below(24));
+  proposeIsolated(stage, b, 24 + rng.below(24));
   const [winner, loser] = rng.chance(1, 2) ? [a, b] : [b, a];
   if (!elect(stage, winner, others)) return;
-  stage.silence();
+  stage.dropAllMessages();
   stage.heal();
   stage.oracle.countProbes(winner.raw, loser.raw);
   for (let round = 0; round < 100; round++) {
@@ -130,9 +130,9 @@ export function playRivals(stage: Stage): void {
  * Isolates a follower, reports it unreachable, and compacts the entries it needs. The leader must not send it a snapshot until it responds
  * again.
  */
-export function playSilence(stage: Stage): void {
+export function playSilence(stage: FuzzCluster): void {
   const { rng } = stage;
-  const roles = cast(stage);
+  const roles = pickVoters(stage);
   if (roles === null) return;
   const [leader, silent, others] = roles;
   stage.heal();
@@ -156,9 +156,9 @@ export function playSilence(stage: Stage): void {
  * Delivers the heartbeat responses for a read a second time, much later. By then another peer leads and has committed more, and the old
  * leader, unaware of that, has received a new read (etcd#20418).
  */
-export function playLateAnswer(stage: Stage): void {
+export function playLateAnswer(stage: FuzzCluster): void {
   const { rng } = stage;
-  const roles = cast(stage);
+  const roles = pickVoters(stage);
   if (roles === null) return;
   const [old, next, others] = roles;
   if (!elect(stage, old, [...others, next])) return;
@@ -166,7 +166,7 @@ export function playLateAnswer(stage: Stage): void {
   stage.read(old);
   stage.exchange();
   const answers = stage.intercept((m) => m.type === 'MsgHeartbeatResp' && m.to === old.id);
-  stage.handAll(answers);
+  stage.deliverAll(answers);
   stage.settle(old);
   if (!elect(stage, next, others)) return;
   for (let i = 1 + rng.below(3); i > 0; i--) stage.propose(next, 8);
@@ -174,7 +174,7 @@ export function playLateAnswer(stage: Stage): void {
   stage.heal();
   stage.read(old);
   stage.settle(old);
-  stage.handAll(answers);
+  stage.deliverAll(answers);
   stage.settle(old);
 }
 
@@ -182,7 +182,7 @@ export function playLateAnswer(stage: Stage): void {
  * Enters a joint configuration, then partitions the group so that the leader keeps a majority of the new half only. Both sides keep
  * running, and nothing may commit without both halves (paper §6). Returns true if the change was proposed.
  */
-export function playJointCut(stage: Stage, votesCarryCommit: boolean): boolean {
+export function playJointCut(stage: FuzzCluster, votesCarryCommit: boolean): boolean {
   const { rng } = stage;
   stage.heal();
   const members = stage.members().filter((peer) => peer.raw.config.incoming.includes(peer.id));
@@ -200,7 +200,7 @@ export function playJointCut(stage: Stage, votesCarryCommit: boolean): boolean {
     context: null,
   });
   stage.observe(leader);
-  for (let i = 0; i < 400 && leader.raw.config.outgoing.length === 0; i++) stage.muddle(1);
+  for (let i = 0; i < 400 && leader.raw.config.outgoing.length === 0; i++) stage.randomSteps(1);
   if (leader.raw.role !== 'leader') return true;
   // The leader's side has all new voters, and sometimes one of the old voters.
   const kept = rng.chance(1, 4) ? old[rng.below(old.length)] : leader.id;
@@ -211,7 +211,7 @@ export function playJointCut(stage: Stage, votesCarryCommit: boolean): boolean {
     if (rng.chance(3, 4)) stage.propose(leader, 4);
     else leader.raw.proposeConfChange({ v: 2, transition: 'auto', changes: [], context: null });
     if (rng.chance(1, 2)) stage.exchange();
-    else stage.muddle(20);
+    else stage.randomSteps(20);
     if (round % 3 === 2) stage.tick(leader);
   }
   const away = stage.peers.filter((peer) => side(peer.id) === 1);
@@ -226,9 +226,9 @@ export function playJointCut(stage: Stage, votesCarryCommit: boolean): boolean {
  * Delays an agent's disk read until its leader has been replaced and the logs have diverged. If the agent then forwarded the entries, the
  * target would take them for the new leader's.
  */
-export function playLateRelay(stage: Stage): void {
+export function playLateRelay(stage: FuzzCluster): void {
   const { rng } = stage;
-  const roles = cast(stage);
+  const roles = pickVoters(stage);
   if (roles === null) return;
   const [old, agent, others] = roles;
   const [next, target] = others;
@@ -242,10 +242,10 @@ export function playLateRelay(stage: Stage): void {
   // Only the agent learns that this last entry is committed, and applies it.
   stage.propose(old, 8);
   exchangeUntilCommitted(stage, old);
-  stage.silence();
+  stage.dropAllMessages();
   const commit = Math.min(old.raw.committed, old.raw.matchOf(agent.id));
   if (old.raw.role !== 'leader' || old.raw.term !== term || commit < 1) return;
-  stage.handAll([makeMessage('MsgHeartbeat', old.id, agent.id, { term, commit })]);
+  stage.deliverAll([makeMessage('MsgHeartbeat', old.id, agent.id, { term, commit })]);
   stage.settle(agent);
   // These entries reach only the agent, which is then asked to forward everything after the target's commit index.
   stage.split((peer) => (peer === old || peer === agent ? 0 : peer.id));
@@ -259,24 +259,24 @@ export function playLateRelay(stage: Stage): void {
   // The agent has compacted that entry, so its term is unknown here, and a real leader always sends the term.
   if (head.logTerm < 0) return;
   const responses = [makeMessage('MsgApp', old.id, target.id, head)];
-  agent.readsStand = true;
-  stage.handAll([makeMessage('MsgBroadcast', old.id, agent.id, { term, index, logTerm, responses })]);
+  agent.fetchesBlocked = true;
+  stage.deliverAll([makeMessage('MsgBroadcast', old.id, agent.id, { term, index, logTerm, responses })]);
   agent.startFetches();
   if (elect(stage, next, others)) {
     // Commit the first entry of the new term, and let only the new leader know it.
     exchangeUntilCommitted(stage, next);
-    stage.silence();
+    stage.dropAllMessages();
     stage.heal();
   }
   // Disk reads stay blocked until here, because any `settle` could otherwise have completed the fetch.
-  agent.readsStand = false;
+  agent.fetchesBlocked = false;
   if (next.raw.role !== 'leader') return;
-  stage.handAll([makeMessage('MsgHeartbeat', next.id, agent.id, { term: next.raw.term })]);
+  stage.deliverAll([makeMessage('MsgHeartbeat', next.id, agent.id, { term: next.raw.term })]);
   while (agent.processFetch()) {
     // Complete every pending fetch.
   }
   stage.settle(agent);
-  stage.handAll(stage.intercept((m) => m.type === 'MsgApp' && m.to === target.id));
+  stage.deliverAll(stage.intercept((m) => m.type === 'MsgApp' && m.to === target.id));
   stage.settle(target);
   // The peers that lack the new leader's entries may now form a majority.
   elect(stage, agent, [old, target]);
@@ -287,7 +287,7 @@ export function playLateRelay(stage: Stage): void {
  * Returns changes that add all other peers as voters and remove some old voters. A majority of the old voters stays, unless votes carry the
  * commit index.
  */
-function jointChanges(stage: Stage, leader: FuzzPeer, votesCarryCommit: boolean): ConfChangeSingle[] {
+function jointChanges(stage: FuzzCluster, leader: FuzzPeer, votesCarryCommit: boolean): ConfChangeSingle[] {
   const { rng, peers } = stage;
   const { incoming } = leader.raw.config;
   const changes: ConfChangeSingle[] = peers
@@ -296,7 +296,7 @@ function jointChanges(stage: Stage, leader: FuzzPeer, votesCarryCommit: boolean)
   for (const nodeId of incoming) {
     if (nodeId === leader.id || !rng.chance(1, 2)) continue;
     const change: ConfChangeSingle = { type: 'remove-node', nodeId };
-    if (votesCarryCommit || !strands(leader, [...changes, change])) changes.push(change);
+    if (votesCarryCommit || !removesMajority(leader, [...changes, change])) changes.push(change);
   }
   return changes;
 }

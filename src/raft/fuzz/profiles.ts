@@ -71,7 +71,7 @@ export const WEIGHTS: Readonly<Record<Profile, Readonly<Record<Action, number>>>
 };
 
 /** Returns a list with each action repeated as often as its weight, for a weighted random draw. */
-export function wheelOf(weights: Readonly<Record<Action, number>>): readonly Action[] {
+export function weightedActions(weights: Readonly<Record<Action, number>>): readonly Action[] {
   return (Object.keys(weights) as Action[]).flatMap((action) =>
     Array.from({ length: weights[action] }, () => action),
   );

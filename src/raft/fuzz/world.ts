@@ -40,11 +40,11 @@ export class FuzzPeer {
   /** Pending reads of entries that are only on disk. */
   readonly fetchWork: LogFetch[] = [];
   /** True while disk reads are blocked from completing. */
-  readsStand = false;
+  fetchesBlocked = false;
   private readonly settings: FuzzSettings;
   private readonly rng: Rng;
   private readonly oracle: Oracle;
-  private lives = 0;
+  private starts = 0;
   /** The zones of peers 1, 2, 3 …, as this peer knows them. */
   private zones: readonly number[] = [];
   raw: RawNode;
@@ -67,21 +67,21 @@ export class FuzzPeer {
     const raw = startNode({
       ...this.settings,
       id: this.id,
-      rng: this.rng.fork(`life ${this.lives++}`),
+      rng: this.rng.fork(`life ${this.starts++}`),
       storage: this.storage,
       applied: this.machine.applied,
       // The state machine is durable and applies only committed entries, so the commit index must be at least its applied index.
       ...(hardState.commit < this.machine.applied ? raiseCommit(this.storage, this.machine.applied) : {}),
     });
-    this.oracle.reborn(raw);
-    tellZones(raw, this.zones);
+    this.oracle.onRestart(raw);
+    assignZones(raw, this.zones);
     return raw;
   }
 
   /** Sets this peer's view of every peer's zone. */
   learnZones(zones: readonly number[]): void {
     this.zones = zones;
-    tellZones(this.raw, zones);
+    assignZones(this.raw, zones);
   }
 
   /** Restarts the peer, which loses all state that is not durable. */
@@ -121,7 +121,7 @@ export class FuzzPeer {
       this.storage.setHardState({ term: m.term, vote: m.vote, commit: m.commit });
     }
     this.write(m.entries, m.snapshot);
-    return this.sort(m.responses);
+    return this.routeResponses(m.responses);
   }
 
   /** Applies the oldest batch of committed entries. */
@@ -129,7 +129,7 @@ export class FuzzPeer {
     const m = this.applyWork.shift();
     if (m === undefined) return;
     this.apply(m.entries);
-    this.sort(m.responses);
+    this.routeResponses(m.responses);
   }
 
   /** Queues the log fetches that the core has requested. */
@@ -174,7 +174,7 @@ export class FuzzPeer {
     if (index >= this.storage.firstIndex()) this.storage.compact(index);
   }
 
-  private sort(responses: readonly Message[]): readonly Message[] {
+  private routeResponses(responses: readonly Message[]): readonly Message[] {
     const out: Message[] = [];
     for (const m of responses) {
       if (m.to === this.id) this.inbox.push(m);
@@ -200,7 +200,7 @@ export class FuzzPeer {
       this.machine.digest = mix(this.machine.digest, entry);
       if (entry.conf !== null) {
         this.storage.setConfState(this.raw.applyConfChange(entry.conf));
-        tellZones(this.raw, this.zones);
+        assignZones(this.raw, this.zones);
       }
       this.oracle.observeApplied(this.id, entry.index, this.machine.digest);
     }
@@ -215,7 +215,7 @@ export class FuzzPeer {
   }
 }
 
-function tellZones(raw: RawNode, zones: readonly number[]): void {
+function assignZones(raw: RawNode, zones: readonly number[]): void {
   zones.forEach((zone, i) => raw.assignZone(i + 1, zone));
 }
 

@@ -146,7 +146,7 @@ export class Cluster {
     return taken;
   }
 
-  private hasMail(id: PeerId): boolean {
+  private hasMessages(id: PeerId): boolean {
     return this.messages.some((m) => m.to === id);
   }
 
@@ -184,7 +184,7 @@ export class Cluster {
       block(`${id} handling Ready`, () => this.processReady(id));
     }
     for (const id of ids) {
-      if (!this.hasMail(id)) continue;
+      if (!this.hasMessages(id)) continue;
       idle = false;
       block(`${id} receiving messages`, () => this.deliver([{ id, drop: false }], null));
     }

@@ -36,40 +36,41 @@ export function parseScript(text: string): Result<readonly Directive[]> {
   const lines = text.split('\n').map((line) => (line.endsWith('\r') ? line.slice(0, -1) : line));
   if (lines[lines.length - 1] === '') lines.pop();
   const directives: Directive[] = [];
-  let at = 0;
-  while (at < lines.length) {
-    const start = at;
-    let command = (lines[at++] as string).trim();
+  let index = 0;
+  while (index < lines.length) {
+    const start = index;
+    let command = (lines[index++] as string).trim();
     if (command === '' || command.startsWith('#')) continue;
-    while (command.endsWith('\\') && at < lines.length) {
-      command = `${command.slice(0, -1)} ${(lines[at++] as string).trim()}`.trim();
+    while (command.endsWith('\\') && index < lines.length) {
+      command = `${command.slice(0, -1)} ${(lines[index++] as string).trim()}`.trim();
     }
     const words = parseArguments(command);
     if (!words.ok) return fail(`line ${start + 1}: ${words.error}`);
     const input: string[] = [];
-    while (at < lines.length && lines[at] !== SEPARATOR) input.push(lines[at++] as string);
-    if (at === lines.length) return fail(`line ${start + 1}: no "${SEPARATOR}" after the command`);
-    at++;
+    while (index < lines.length && lines[index] !== SEPARATOR) input.push(lines[index++] as string);
+    if (index === lines.length) return fail(`line ${start + 1}: no "${SEPARATOR}" after the command`);
+    index++;
     const expected: string[] = [];
-    const expectedFrom = at;
-    if (lines[at] === SEPARATOR) {
+    const expectedFrom = index;
+    if (lines[index] === SEPARATOR) {
       // A double separator opens output that may contain blank lines. The next double separator closes it.
-      at++;
-      while (at < lines.length && !(lines[at] === SEPARATOR && lines[at + 1] === SEPARATOR)) {
-        expected.push(lines[at++] as string);
+      index++;
+      while (index < lines.length && !(lines[index] === SEPARATOR && lines[index + 1] === SEPARATOR)) {
+        expected.push(lines[index++] as string);
       }
-      if (at === lines.length)
+      if (index === lines.length)
         return fail(`line ${start + 1}: output opened by two "${SEPARATOR}" is not closed`);
-      at += 2;
+      index += 2;
     } else {
-      while (at < lines.length && (lines[at] as string).trim() !== '') expected.push(lines[at++] as string);
+      while (index < lines.length && (lines[index] as string).trim() !== '')
+        expected.push(lines[index++] as string);
     }
     const [name, ...args] = words.value;
     directives.push({
       line: start + 1,
       command: (name as Argument).key,
       args,
-      expectedLines: [expectedFrom, at],
+      expectedLines: [expectedFrom, index],
       input: input.join('\n'),
       expected: expected.length === 0 ? '' : `${expected.join('\n')}\n`,
     });

@@ -222,11 +222,11 @@ function sendBroadcast(cluster: Cluster, directive: Directive): void {
   const responses: Message[] = [];
   for (const line of directive.input.split('\n').filter((text) => text !== '')) {
     const [first = '', second = '', third = ''] = line.split(' ');
-    const [at, after] = positionOf(first === 'to' ? third : first);
+    const [position, after] = positionOf(first === 'to' ? third : first);
     if (first === 'to') {
-      const head = { term, commit, logTerm: at, index: after };
+      const head = { term, commit, logTerm: position, index: after };
       responses.push(makeMessage('MsgApp', from, idOf(second), head));
-    } else entries.push(makeEntry(at, after, 'normal', payload(second), null));
+    } else entries.push(makeEntry(position, after, 'normal', payload(second), null));
   }
   const m = makeMessage('MsgBroadcast', from, to, { term, commit, logTerm, index, entries, responses });
   cluster.output.write(formatMessage(m));

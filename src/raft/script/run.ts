@@ -6,7 +6,7 @@ import { QUORUM_COMMANDS, runQuorum } from './quorum-script.ts';
 /** A command whose output differs from the expected output. */
 export interface Difference {
   /** The command's location, as `name:line`. */
-  readonly at: string;
+  readonly place: string;
   readonly command: string;
   readonly expected: string;
   readonly actual: string;
@@ -34,7 +34,7 @@ export function runScriptText(name: string, text: string): ScriptReport {
       passed: 0,
       failed: 1,
       rewritten: null,
-      differences: [{ at: name, command: '', expected: '', actual: parsed.error }],
+      differences: [{ place: name, command: '', expected: '', actual: parsed.error }],
     };
   }
   const differences: Difference[] = [];
@@ -57,8 +57,8 @@ export function runScriptText(name: string, text: string): ScriptReport {
       continue;
     }
     failed++;
-    const at = `${name}:${directive.line}`;
-    differences.push({ at, command: directive.command, expected: directive.expected, actual });
+    const place = `${name}:${directive.line}`;
+    differences.push({ place, command: directive.command, expected: directive.expected, actual });
     if (broken) return { name, passed, failed: parsed.value.length - passed, differences, rewritten: null };
     outputs.push([directive, actual]);
   }
@@ -78,7 +78,7 @@ export function formatDifference(difference: Difference): string {
   const actual = splitLines(difference.actual);
   let same = 0;
   while (same < expected.length && same < actual.length && expected[same] === actual[same]) same++;
-  const lines = [`${difference.at}: ${difference.command}: output differs from line ${same + 1} on`];
+  const lines = [`${difference.place}: ${difference.command}: output differs from line ${same + 1} on`];
   for (const line of expected.slice(same)) lines.push(`- ${line}`);
   for (const line of actual.slice(same)) lines.push(`+ ${line}`);
   return lines.join('\n');

@@ -15,14 +15,14 @@ describe('the catalogue', () => {
 });
 
 test('an operation that is typed is told as it was typed, shortened', () => {
-  const told = (text: string) => {
+  const described = (text: string) => {
     const parsed = parseAction(text);
     return parsed.ok ? typedActionText(parsed.value) : parsed.error;
   };
-  for (const { example } of Object.values(RAW_ACTIONS)) expect(told(example)).toBe(example);
-  expect(told('put store=2 value="two words" key=g')).toBe('put key=g value="two words" store=2');
-  expect(told(`get key=${'k'.repeat(900)}`)).toMatch(/^get key=k+…$/);
-  expect(told(`get key=${'k'.repeat(900)}`)).toHaveLength(200);
+  for (const { example } of Object.values(RAW_ACTIONS)) expect(described(example)).toBe(example);
+  expect(described('put store=2 value="two words" key=g')).toBe('put key=g value="two words" store=2');
+  expect(described(`get key=${'k'.repeat(900)}`)).toMatch(/^get key=k+…$/);
+  expect(described(`get key=${'k'.repeat(900)}`)).toHaveLength(200);
 });
 
 describe('action text', () => {

@@ -12,32 +12,32 @@ export interface Token {
 /** Splits action text into tokens at whitespace. A value may be in double quotes, with `\"`, `\\`, `\n` and `\t` inside. */
 export function tokenize(source: string): Result<Token[]> {
   const tokens: Token[] = [];
-  let at = 0;
-  while (at < source.length) {
-    if (isBlank(source[at])) {
-      at++;
+  let offset = 0;
+  while (offset < source.length) {
+    if (isBlank(source[offset])) {
+      offset++;
       continue;
     }
     let name = '';
-    const equals = /^[A-Za-z][A-Za-z0-9]*=/.exec(source.slice(at));
+    const equals = /^[A-Za-z][A-Za-z0-9]*=/.exec(source.slice(offset));
     if (equals !== null) {
       name = equals[0].slice(0, -1);
-      at += equals[0].length;
+      offset += equals[0].length;
     }
-    if (source[at] === '"') {
-      const end = closingQuote(source, at);
-      if (end < 0) return fail(`the quote at character ${at + 1} is not closed`);
-      tokens.push({ name, value: unescape(source.slice(at + 1, end)), quoted: true });
-      at = end + 1;
-      if (at < source.length && !isBlank(source[at]))
-        return fail(`expected a blank after the quote at character ${at + 1}`);
+    if (source[offset] === '"') {
+      const end = closingQuote(source, offset);
+      if (end < 0) return fail(`the quote at character ${offset + 1} is not closed`);
+      tokens.push({ name, value: unescape(source.slice(offset + 1, end)), quoted: true });
+      offset = end + 1;
+      if (offset < source.length && !isBlank(source[offset]))
+        return fail(`expected a blank after the quote at character ${offset + 1}`);
       continue;
     }
-    let end = at;
+    let end = offset;
     while (end < source.length && !isBlank(source[end])) end++;
-    if (name !== '' && end === at) return fail(`${name}: expected a value after "="`);
-    tokens.push({ name, value: source.slice(at, end), quoted: false });
-    at = end;
+    if (name !== '' && end === offset) return fail(`${name}: expected a value after "="`);
+    tokens.push({ name, value: source.slice(offset, end), quoted: false });
+    offset = end;
   }
   return ok(tokens);
 }
@@ -52,9 +52,9 @@ export function normalizeActionText(source: string): string {
 }
 
 function closingQuote(source: string, open: number): number {
-  for (let at = open + 1; at < source.length; at++) {
-    if (source[at] === '\\') at++;
-    else if (source[at] === '"') return at;
+  for (let offset = open + 1; offset < source.length; offset++) {
+    if (source[offset] === '\\') offset++;
+    else if (source[offset] === '"') return offset;
   }
   return -1;
 }

@@ -25,8 +25,8 @@ export function validate(scenario: ScenarioDoc): string | null {
 
 /** Checks BDR mode: both directions must carry all tables from the start, and nothing else may write to the downstream cluster. */
 function validateBdr({ cluster: { changefeeds }, workload }: ScenarioDoc): string | null {
-  const at = changefeeds.findIndex(({ bdrMode }) => bdrMode === true);
-  const changefeed = changefeeds[at];
+  const index = changefeeds.findIndex(({ bdrMode }) => bdrMode === true);
+  const changefeed = changefeeds[index];
   if (changefeed === undefined) {
     const stray = workload.findIndex((spec) => !runsOnUpstreamCluster(spec));
     return stray < 0
@@ -43,11 +43,11 @@ function validateBdr({ cluster: { changefeeds }, workload }: ScenarioDoc): strin
     'syncpointIntervalUs',
   ] as const)
     if (changefeed[field] !== undefined && changefeed[field] !== '' && changefeed[field] !== 0)
-      return expectedError(['cluster', 'changefeeds', at, field], 'none with bdrMode', changefeed[field]);
+      return expectedError(['cluster', 'changefeeds', index, field], 'none with bdrMode', changefeed[field]);
   for (const [i, { id, sink = DEFAULT_SINK }] of changefeeds.entries()) {
     if (id === reverseChangefeedId(changefeed.id))
       return expectedError(['cluster', 'changefeeds', i, 'id'], 'an id of its own', id);
-    if (writesToTikv(sink) !== (i === at))
+    if (writesToTikv(sink) !== (i === index))
       return expectedError(
         ['cluster', 'changefeeds', i, 'sink'],
         'the downstream cluster for the one changefeed with bdrMode, and for no other',

@@ -34,16 +34,17 @@ const MENDED = { at: 6 * US_PER_S, do: 'heal', id: 'cut' } as const;
 const OWNER_DIES = { at: 3_150 * US_PER_MS, do: 'kill', process: 'cdc-owner' } as const;
 const BACKUP = 's3://backup/monday';
 
-type Told = Pick<Story, 'id' | 'title' | 'shows' | 'commands' | 'beats'> & Partial<Pick<Story, 'config'>>;
+type StoryTexts = Pick<Story, 'id' | 'title' | 'shows' | 'commands' | 'beats'> &
+  Partial<Pick<Story, 'config'>>;
 
 function disasterStory(
-  told: Told,
+  texts: StoryTexts,
   prepared: DisasterRecoverySpec,
   recovery: ClusterSpec['recovery'] = DOWNSTREAM_CLUSTER,
 ): Story {
   return defineStory({
     config: STORY_CONFIG,
-    ...told,
+    ...texts,
     seed: 12,
     untilUs: 14 * US_PER_S,
     cluster: {

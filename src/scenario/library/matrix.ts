@@ -82,7 +82,7 @@ export function churnUntilWorkloadEnds(
 }
 
 export function rawkvTestCaseStory(
-  parts: Pick<StoryDefinition, 'id' | 'title' | 'shows' | 'cluster'> & Partial<StoryDefinition>,
+  definition: Pick<StoryDefinition, 'id' | 'title' | 'shows' | 'cluster'> & Partial<StoryDefinition>,
 ): Story {
   return defineStory({
     seed: 1,
@@ -93,6 +93,6 @@ export function rawkvTestCaseStory(
     untilUs: 1_200 * US_PER_S,
     stopWhenDrained: true,
     rate: 0.1,
-    ...parts,
+    ...definition,
   });
 }

@@ -58,9 +58,10 @@ export function healFault(when: number, id: string): ScenarioCommand {
 }
 
 export function scriptedStory(
-  parts: Pick<StoryDefinition, 'id' | 'title' | 'shows' | 'commands' | 'beats'> & Partial<StoryDefinition>,
+  definition: Pick<StoryDefinition, 'id' | 'title' | 'shows' | 'commands' | 'beats'> &
+    Partial<StoryDefinition>,
 ): Story {
-  const { cluster, ...rest } = parts;
+  const { cluster, ...rest } = definition;
   return defineStory({
     seed: 1,
     config: STORY_CONFIG,

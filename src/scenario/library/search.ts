@@ -97,7 +97,7 @@ function tiersOf(listing: StoryListing, story: ScenarioDoc, translation: Transla
     isName: false,
   });
   const name = (words: string, by: string | null = words): Text => ({ ...text(words, by), isName: true });
-  const told = (words: string) =>
+  const describe = (words: string) =>
     [...new Set([words, translation.story(id, words)])].map((each) => text(each));
   const withNames = (keywords: readonly string[]) =>
     keywords.flatMap((keyword) => [keyword, ...(translation.keyword?.(keyword) ?? [])]);
@@ -106,7 +106,7 @@ function tiersOf(listing: StoryListing, story: ScenarioDoc, translation: Transla
   const rules = RULES.filter((rule) => rule.story === id);
   const opensDesign = design !== undefined && PUBLISHED_DESIGNS[design].stories[0] === id;
   return [
-    [...told(story.title), name(id, null)],
+    [...describe(story.title), name(id, null)],
     [...withNames(keywordsOf(id, story)), ...(opensDesign ? source : [])].map((keyword) =>
       text(keyword, keyword),
     ),
@@ -125,9 +125,9 @@ function tiersOf(listing: StoryListing, story: ScenarioDoc, translation: Transla
       ...(rule.source.match(ISSUE) ?? []).map((issue) => text(issue, issue)),
       ...[...new Set([rule.words, translation.rule(rule)])].map((words) => text(words, rule.id)),
     ]),
-    told(story.shows),
+    describe(story.shows),
     [
-      ...story.beats.flatMap(({ caption }) => told(caption)),
+      ...story.beats.flatMap(({ caption }) => describe(caption)),
       ...story.rules.off.map((rule) => text(rule, rule)),
     ],
   ];

@@ -50,13 +50,13 @@ export function withProductionKeepalive(config: ScenarioDoc['config']): Scenario
 }
 
 /** Defines a story of the library. An id without a row in the catalogue does not compile. */
-export function defineStory(parts: StoryDefinition): Story {
-  return scenarioFromDefinition(parts);
+export function defineStory(definition: StoryDefinition): Story {
+  return scenarioFromDefinition(definition);
 }
 
 /** Builds a complete scenario from the parts that differ from the defaults. Benchmarks and the scenario editor give it ids of their own. */
-export function scenarioFromDefinition<Id extends string>(parts: StoryDefinition<Id>): Story<Id> {
-  const { id, cluster, ...rest } = parts;
+export function scenarioFromDefinition<Id extends string>(definition: StoryDefinition<Id>): Story<Id> {
+  const { id, cluster, ...rest } = definition;
   return {
     v: DOCUMENT_VERSION,
     id,

@@ -74,12 +74,12 @@ export function hasSimilarWord(text: Searchable, word: string): boolean {
 
 function startsOf({ letters, edges }: Searchable, word: string): readonly number[] {
   const starts: number[] = [];
-  for (let at = letters.indexOf(word); at >= 0; at = letters.indexOf(word, at + 1))
-    if (edges.has(at)) starts.push(at);
+  for (let index = letters.indexOf(word); index >= 0; index = letters.indexOf(word, index + 1))
+    if (edges.has(index)) starts.push(index);
   return starts;
 }
 
 function isInOneWord({ edges }: Searchable, start: number, length: number): boolean {
-  for (let at = start + 1; at < start + length; at++) if (edges.has(at)) return false;
+  for (let offset = start + 1; offset < start + length; offset++) if (edges.has(offset)) return false;
   return true;
 }

@@ -48,9 +48,9 @@ export function slowLinkFromPd(store: number, at = ms(500)): ScenarioCommand {
 
 /** Builds a story about timestamps alone, by default without a capture. */
 export function timestampStory(
-  parts: Pick<StoryDefinition, 'id' | 'title' | 'shows'> & Partial<StoryDefinition>,
+  definition: Pick<StoryDefinition, 'id' | 'title' | 'shows'> & Partial<StoryDefinition>,
 ): Story {
-  const { cluster = {}, ...rest } = parts;
+  const { cluster = {}, ...rest } = definition;
   return defineStory({
     config: TIMESTAMP_STORY_CONFIG,
     untilUs: 5 * US_PER_S,
@@ -80,10 +80,10 @@ export const STALE_CACHE_CAPTIONS: readonly CaptionSpec[] = [
  * key over. `then` says how, and what is written next.
  */
 export function staleTsCacheStory(
-  parts: Pick<StoryDefinition, 'id' | 'title' | 'shows'> &
+  definition: Pick<StoryDefinition, 'id' | 'title' | 'shows'> &
     Required<Pick<StoryDefinition, 'beats'>> & { readonly then: readonly ScenarioCommand[] },
 ): Story {
-  const { then, beats, ...rest } = parts;
+  const { then, beats, ...rest } = definition;
   return timestampStory({
     ...rest,
     commands: [

@@ -44,7 +44,7 @@ describe.each<PageAddress>([
       expect(orThrow(await readAddress(text)), text).toEqual({
         address,
         ignored: [],
-        origin: { print: null, mayDiffer: false, release: RELEASE_NAME },
+        origin: { linkFingerprint: null, mayDiffer: false, release: RELEASE_NAME },
       });
   });
 

@@ -37,7 +37,7 @@ interface RunAddress {
   readonly kind: 'run';
   readonly scenario: ScenarioDoc;
   readonly viewpoint: Viewpoint;
-  readonly print: LinkFingerprint | null;
+  readonly linkFingerprint: LinkFingerprint | null;
 }
 
 /** A parsed URL, with its origin and what was ignored or dropped. */
@@ -48,9 +48,9 @@ export interface Link extends Pick<DecodedLink, 'origin' | 'ignored' | 'droppedS
 export function runAddress(
   scenario: ScenarioDoc,
   viewpoint: Viewpoint = NO_VIEWPOINT,
-  print: LinkFingerprint | null = null,
+  fingerprint: LinkFingerprint | null = null,
 ): PageAddress {
-  return { kind: 'run', scenario, viewpoint, print };
+  return { kind: 'run', scenario, viewpoint, linkFingerprint: fingerprint };
 }
 
 /** Returns the URL of an address from `#` on, which names this release. Fails rather than make a link that would not open. */
@@ -59,10 +59,10 @@ export async function writeAddress(
   options: Omit<LinkOptions, 'release'> = {},
 ): Promise<Result<string>> {
   if (address.kind === 'run') {
-    const { scenario, viewpoint, print } = address;
+    const { scenario, viewpoint, linkFingerprint } = address;
     const parsed = parseScenario(omitDefaults(scenario));
     if (!parsed.ok) return fail(`a link to this run would not open: ${parsed.error}`);
-    return encodeLink(scenario, viewpoint, print, { ...options, release: true });
+    return encodeLink(scenario, viewpoint, linkFingerprint, { ...options, release: true });
   }
   const params = address.kind === 'layouts' ? await layoutsParams(address.request) : ok(paramsOf(address));
   if (!params.ok) return params;
@@ -99,7 +99,7 @@ async function readLink(route: Route): Promise<Result<Link>> {
     const link = await decodeRoute(route);
     if (!link.ok) return link;
     const { doc, view, unmodified: _, ...about } = link.value;
-    return ok({ ...about, address: runAddress(doc, view, about.origin.print) });
+    return ok({ ...about, address: runAddress(doc, view, about.origin.linkFingerprint) });
   }
   const address = await readScreen(route);
   if (!address.ok) return address;

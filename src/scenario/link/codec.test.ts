@@ -97,10 +97,10 @@ describe('a link of an edited run', () => {
 });
 
 describe('the print of the run that the sender saw', () => {
-  const print = { steps: 5, digits: [1, 2, 3, 63, 0] };
+  const fingerprint = { steps: 5, digits: [1, 2, 3, 63, 0] };
   const edited: ScenarioDoc = { ...firstLight, rate: 1 };
   const linkOf = async (scenario: ScenarioDoc) => {
-    const link = await encodeLink(scenario, { ...NO_VIEWPOINT, at: 500_000 }, print);
+    const link = await encodeLink(scenario, { ...NO_VIEWPOINT, at: 500_000 }, fingerprint);
     return link.ok ? link.value : link.error;
   };
 
@@ -110,7 +110,7 @@ describe('the print of the run that the sender saw', () => {
     for (const scenario of [firstLight, edited])
       expect(await decodeLink(await linkOf(scenario))).toMatchObject({
         ok: true,
-        value: { ignored: [], origin: { print, mayDiffer: false } },
+        value: { ignored: [], origin: { linkFingerprint: fingerprint, mayDiffer: false } },
       });
   });
 
@@ -143,7 +143,7 @@ describe('the print of the run that the sender saw', () => {
 
   test('is missing only in edited runs that are older than prints', async () => {
     const old = '{"doc":{"v":1,"id":"x","seed":1}}';
-    const mayDiffer = { value: { origin: { print: null, mayDiffer: true } } };
+    const mayDiffer = { value: { origin: { linkFingerprint: null, mayDiffer: true } } };
     expect(await decodeLink(await runLink(old))).toMatchObject(mayDiffer);
     expect(await decodeLink(await runLink(old.replace('{', '{"fp":"",')))).toMatchObject({
       value: { origin: UNKNOWN_LINK_ORIGIN },

@@ -71,14 +71,17 @@ const INVALID_PRINT = '?';
 export async function encodeLink(
   scenario: ScenarioDoc,
   viewpoint: Viewpoint = NO_VIEWPOINT,
-  print: LinkFingerprint | null = null,
+  fingerprint: LinkFingerprint | null = null,
   { release = false, packsOrigin = false }: LinkOptions = {},
 ): Promise<Result<string>> {
   // Put the release parameter last. A link that names a release claims to list all commands that its sender added, which a truncated link
   // must not do.
   const named = release ? [`r=${RELEASE_NAME}`] : [];
   const story = libraryDoc(scenario.id);
-  const fp = print === null || print.steps === 0 ? '' : formatLinkFingerprint(print, seededId(scenario));
+  const fp =
+    fingerprint === null || fingerprint.steps === 0
+      ? ''
+      : formatLinkFingerprint(fingerprint, seededId(scenario));
   if (story !== null && sameScenario({ ...story, seed: scenario.seed }, scenario)) {
     const seed = scenario.seed === story.seed ? [] : [`seed=${scenario.seed}`];
     return ok(
@@ -183,11 +186,11 @@ function originOf(
   scenario: ScenarioDoc,
   ignored: readonly string[],
 ): Pick<DecodedLink, 'origin' | 'ignored'> {
-  if (fp === null) return { origin: { print: null, mayDiffer: true }, ignored };
-  const print = fp === '' ? null : parseLinkFingerprint(fp, seededId(scenario));
+  if (fp === null) return { origin: { linkFingerprint: null, mayDiffer: true }, ignored };
+  const fingerprint = fp === '' ? null : parseLinkFingerprint(fp, seededId(scenario));
   return {
-    origin: { print, mayDiffer: false },
-    ignored: fp === '' || print !== null ? ignored : [...ignored, 'fp'],
+    origin: { linkFingerprint: fingerprint, mayDiffer: false },
+    ignored: fp === '' || fingerprint !== null ? ignored : [...ignored, 'fp'],
   };
 }
 

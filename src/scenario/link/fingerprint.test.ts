@@ -11,7 +11,7 @@ import {
 
 const STEPS_MAX = LIMITS.untilUs / FINGERPRINT_STEP_US;
 
-const prints: fc.Arbitrary<LinkFingerprint> = fc.integer({ min: 0, max: STEPS_MAX }).chain((steps) =>
+const fingerprints: fc.Arbitrary<LinkFingerprint> = fc.integer({ min: 0, max: STEPS_MAX }).chain((steps) =>
   fc.record({
     steps: fc.constant(steps),
     digits: fc.tuple(...fingerprintSteps(steps).map(() => fc.integer({ min: 0, max: 63 }))),
@@ -26,11 +26,11 @@ test('a print looks at up to sixteen moments, closer together at the beginning, 
 
 test('a print reads back as it was written, in at most 21 characters', () => {
   fc.assert(
-    fc.property(prints, (print) => {
-      const text = formatLinkFingerprint(print, 'first-light 7');
+    fc.property(fingerprints, (fingerprint) => {
+      const text = formatLinkFingerprint(fingerprint, 'first-light 7');
       expect(text.length).toBeLessThanOrEqual(21);
       expect(text).toMatch(/^[\w-]+$/);
-      expect(parseLinkFingerprint(text, 'first-light 7')).toEqual(print);
+      expect(parseLinkFingerprint(text, 'first-light 7')).toEqual(fingerprint);
     }),
   );
 });
@@ -38,13 +38,18 @@ test('a print reads back as it was written, in at most 21 characters', () => {
 test('a spoilt print is none, but for one in some thousands', () => {
   let taken = 0;
   fc.assert(
-    fc.property(prints, fc.nat(), fc.string({ unit: 'grapheme', maxLength: 3 }), (print, place, put) => {
-      const text = formatLinkFingerprint(print, 'x 1');
-      const at = place % text.length;
-      const spoilt = text.slice(0, at) + put + text.slice(at + 1);
-      if (spoilt !== text && parseLinkFingerprint(spoilt, 'x 1') !== null) taken++;
-      if (parseLinkFingerprint(text, 'x 2') !== null) taken++;
-    }),
+    fc.property(
+      fingerprints,
+      fc.nat(),
+      fc.string({ unit: 'grapheme', maxLength: 3 }),
+      (fingerprint, place, put) => {
+        const text = formatLinkFingerprint(fingerprint, 'x 1');
+        const at = place % text.length;
+        const spoilt = text.slice(0, at) + put + text.slice(at + 1);
+        if (spoilt !== text && parseLinkFingerprint(spoilt, 'x 1') !== null) taken++;
+        if (parseLinkFingerprint(text, 'x 2') !== null) taken++;
+      },
+    ),
     { numRuns: 2_000 },
   );
   expect(taken).toBeLessThan(5);

@@ -72,14 +72,14 @@ export const NO_VIEWPOINT: Viewpoint = { at: null, selection: null };
 /** What a link says about the version of Raftide that made it. */
 export interface LinkOrigin {
   /** The short fingerprint of the run that the link's sender saw; null if the link has none. */
-  readonly print: LinkFingerprint | null;
+  readonly linkFingerprint: LinkFingerprint | null;
   /** True if the link was made before links had fingerprints. The model has changed for every run since. */
   readonly mayDiffer: boolean;
   /** The release that made the link; absent if it names none. */
   readonly release?: string;
 }
 
-export const UNKNOWN_LINK_ORIGIN: LinkOrigin = { print: null, mayDiffer: false };
+export const UNKNOWN_LINK_ORIGIN: LinkOrigin = { linkFingerprint: null, mayDiffer: false };
 
 /** Matches the selections that a link may have, such as `region:3` or `link:az-1/az-2`. */
 export const SELECTION_PATTERN = /^[a-z][a-z-]*:[A-Za-z0-9@_./-]{1,128}$/;

@@ -17,7 +17,7 @@ describe('a one-off operation', () => {
     const b = new Bench();
     b.put('k', 'v');
     expect(b.pd()).toBe(1);
-    const request = b.at(1)[0] as RawWrite;
+    const request = b.requestsTo(1)[0] as RawWrite;
     expect(request).toMatchObject({ kind: 'raw.write', region: 1, epoch: { confVer: 1, version: 1 } });
     expect(request.pairs).toEqual([{ key: 'k', value: 'v', sourceTs: 0 }]);
     b.ctx.nowUs += 1_234;
@@ -28,10 +28,10 @@ describe('a one-off operation', () => {
     ]);
     b.type({ op: 'get', key: 'k', value: null });
     expect(b.pd()).toBe(0);
-    b.ack(1, b.at(1)[0] as RawGet, 77, 'other');
+    b.ack(1, b.requestsTo(1)[0] as RawGet, 77, 'other');
     expect(b.ctx.tracedOf('client.acked')[1]).toMatchObject({ op: 'get', value: 'other' });
     b.type({ op: 'delete', key: 'k', value: null });
-    expect((b.at(1)[0] as RawWrite).pairs[0]?.value).toBeNull();
+    expect((b.requestsTo(1)[0] as RawWrite).pairs[0]?.value).toBeNull();
     expect(b.client.totals()).toEqual({ issued: 3, acked: 2, failed: 0, unknown: 0, inFlight: 1 });
   });
 
@@ -57,7 +57,7 @@ describe('a one-off operation', () => {
     ] as const) {
       b.refuse(next - 1, 1, { type: 'NotLeader', region: 1, leaderStore: 0 });
       expect(b.waitMs()).toBe(wait);
-      expect(b.at(next)).toHaveLength(1);
+      expect(b.requestsTo(next)).toHaveLength(1);
     }
     b.routes = [{ region: region(1), leaderStore: 2 }];
     b.refuse(3, 1, { type: 'NotLeader', region: 1, leaderStore: 0 });
@@ -98,7 +98,7 @@ describe('a one-off operation', () => {
       expect(b.ctx.sent).toEqual([]);
       b.run(1);
       expect(b.pd()).toBe(reloads ? 1 : 0);
-      expect(b.at(1)).toHaveLength(1);
+      expect(b.requestsTo(1)).toHaveLength(1);
     }
   });
 
@@ -122,7 +122,7 @@ describe('a one-off operation', () => {
   it('fails all that is outstanding at a store when the connection breaks, and tries the next peer', () => {
     const b = putSent();
     b.put('l', 'w');
-    b.at(1);
+    b.requestsTo(1);
     b.client.disconnected('store-1', b.ctx);
     expect(b.ctx.tracedOf('client.retried').map((e) => [e.request, e.error])).toEqual([
       [1, ['failure.connection-lost']],
@@ -133,7 +133,7 @@ describe('a one-off operation', () => {
     expect(waited).toBeLessThanOrEqual(100);
     b.run(100 * MS);
     // Both went to store 2: the second failure did not turn the route once more.
-    expect(b.at(2)).toHaveLength(2);
+    expect(b.requestsTo(2)).toHaveLength(2);
   });
 
   it('tries again after a time-out, as the same request', () => {
@@ -179,7 +179,7 @@ describe('a one-off operation', () => {
     while (b.client.totals().inFlight > 0) {
       b.waitMs();
       b.refuse(1, 1, { type: 'MaxTimestampNotSynced' });
-      b.at(1);
+      b.requestsTo(1);
     }
     expect(b.ctx.tracedOf('client.failed')).toMatchObject([
       { error: ['failure.error', 'MaxTimestampNotSynced'] },

@@ -73,7 +73,7 @@ describe('a counter workload', () => {
     const b = new Bench([{ ...COUNTER, threads: 1, keys: 1, readBack: false }]);
     b.run(1_000);
     b.pd();
-    for (const ts of [1, 2]) b.ack(1, b.at(1)[0] as RawWrite, ts);
+    for (const ts of [1, 2]) b.ack(1, b.requestsTo(1)[0] as RawWrite, ts);
     const tso = (): TsoRequest => b.ctx.takeSent('pd-1')[0] as TsoRequest;
     const answer = (id: number, last: number, error: NoTimestampReason | null): void =>
       b.client.receive(
@@ -115,12 +115,12 @@ describe('a counter workload', () => {
     const b = new Bench([COUNTER]);
     b.run(1_000);
     b.pd();
-    const before = b.at(1).map((request) => request.request);
+    const before = b.requestsTo(1).map((request) => request.request);
     b.client = b.client.clone().afterCrash();
     b.client.start(b.ctx);
     b.run(0);
     b.pd();
-    const after = b.at(1) as RawWrite[];
+    const after = b.requestsTo(1) as RawWrite[];
     expect(after).toHaveLength(3);
     expect(Math.min(...after.map((r) => r.request))).toBeGreaterThan(Math.max(...before));
     expect(after[0]?.pairs[0]?.value).toBe(valueOf(keyOf(0, 0), 3, 20));

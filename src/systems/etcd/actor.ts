@@ -18,7 +18,7 @@ interface WalWork extends QueuedWork {
 }
 
 /** A single member both replies to each request and traces its change. */
-const ALONE = { answers: true, tells: true } as const;
+const SINGLE_MEMBER_DUTIES = { replies: true, traces: true } as const;
 
 /**
  * etcd as a single linearizable member: every change is ordered by the write-ahead log, applied when durable, and only then answered; reads
@@ -78,7 +78,7 @@ export class EtcdActor implements Actor {
   }
 
   written(work: QueuedWork, ctx: ActorContext): void {
-    this.state.apply((work as WalWork).change, ALONE, ctx);
+    this.state.apply((work as WalWork).change, SINGLE_MEMBER_DUTIES, ctx);
   }
 
   worked(): void {}

@@ -71,7 +71,7 @@ export class LeaseTable {
   }
 
   /** Clears a lease's `ending` mark after its revocation could not be proposed, so that the next expiry check tries again. */
-  notEnding(id: number): void {
+  cancelRevocation(id: number): void {
     const lease = this.leases.get(id);
     if (lease !== undefined) this.leases.set(id, { ...lease, ending: false });
   }

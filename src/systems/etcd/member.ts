@@ -54,12 +54,12 @@ interface Proposal extends Payload {
   readonly change: Change;
 }
 
-type Asked = Extract<Change, { type: 'request' }>['request'] | EtcdRange | EtcdKeepAlive;
+type ClientRequest = Extract<Change, { type: 'request' }>['request'] | EtcdRange | EtcdKeepAlive;
 
 /** A client request that this member has not answered yet. */
-interface Ask {
+interface PendingRequest {
   readonly from: ProcessId;
-  readonly request: Asked;
+  readonly request: ClientRequest;
   /** The tick at which the request times out. */
   readonly untilTick: number;
 }
@@ -109,16 +109,16 @@ export class EtcdMember {
   private state: EtcdState;
   private applied = 0;
   /** The highest commit index that this member saw while it was leader. It traces only the changes up to this index. */
-  private ledTo = 0;
+  private committedAsLeader = 0;
   /** The last term in which this member, as leader, took over the expiry of leases. */
-  private countsIn = 0;
+  private lessorTerm = 0;
   private writing = false;
   private ticks = 0;
   private leaderlessSince = 0;
   private starts = 0;
   /** The number of the last request. It survives a crash, so that a response to an earlier request cannot be mistaken for a new one's. */
-  private lastAsk = 0;
-  private asks = new Map<number, Ask>();
+  private lastRequestId = 0;
+  private pending = new Map<number, PendingRequest>();
   /** The numbers of the requests whose proposal was dropped. They are proposed again once a leader is known. */
   private unsent: number[] = [];
   /** The read index of each confirmed read, by request number. The read is answered once that index is applied. */
@@ -172,7 +172,7 @@ export class EtcdMember {
     else if (this.starts > 1) for (let i = 0; i < this.electionTicks - 2; i++) this.node.tick();
     // Members that ticked in step would split the vote whenever two of them drew the same timeout.
     ctx.setTimer(ctx.rng('tick').below(this.options.tickUs) + 1, TICK);
-    this.goOn(ctx);
+    this.handleReadies(ctx);
   }
 
   receive(from: ProcessId, message: Message, ctx: ActorContext): void {
@@ -182,7 +182,7 @@ export class EtcdMember {
         this.node.step(known.message);
         break;
       case 'etcd.renew':
-        if (this.countsLeases) this.node.readIndex(renewalOf({ from, ask: known.id, lease: known.lease }));
+        if (this.isLessor) this.node.readIndex(renewalOf({ from, ask: known.id, lease: known.lease }));
         break;
       case 'etcd.renew-response':
         this.onRenewed(known.id, known.ttlUs, ctx);
@@ -195,21 +195,21 @@ export class EtcdMember {
         return;
       default: {
         const untilTick = this.ticks + REQUEST_TICKS + 2 * this.electionTicks;
-        this.asks.set(++this.lastAsk, { from, request: known, untilTick });
-        this.passOn(this.lastAsk, ctx);
+        this.pending.set(++this.lastRequestId, { from, request: known, untilTick });
+        this.submit(this.lastRequestId, ctx);
       }
     }
-    this.goOn(ctx);
+    this.handleReadies(ctx);
   }
 
   timer(ctx: ActorContext): void {
     ctx.setTimer(this.options.tickUs, TICK);
     this.ticks++;
     this.node.tick();
-    this.endLeases(ctx);
-    this.askAgain(ctx);
-    this.giveUp(ctx);
-    this.goOn(ctx);
+    this.expireLeases(ctx);
+    this.retryReads(ctx);
+    this.failTimedOut(ctx);
+    this.handleReadies(ctx);
   }
 
   written(work: QueuedWork, ctx: ActorContext): void {
@@ -218,14 +218,14 @@ export class EtcdMember {
     this.writing = false;
     this.send(messages, ctx);
     this.node.advance();
-    this.goOn(ctx);
+    this.handleReadies(ctx);
   }
 
   disconnected(peer: ProcessId, ctx: ActorContext): void {
     const member = this.options.members.indexOf(peer) + 1;
     if (member > 0) this.node.reportUnreachable(member);
     this.forget(peer);
-    this.goOn(ctx);
+    this.handleReadies(ctx);
   }
 
   /** Transfers leadership to a random other member. */
@@ -234,13 +234,13 @@ export class EtcdMember {
     if (!this.leads || others.length === 0) return;
     const next = others[ctx.rng('etcd').below(others.length)] ?? '';
     this.node.transferLeader(this.options.members.indexOf(next) + 1);
-    this.goOn(ctx);
+    this.handleReadies(ctx);
   }
 
   /** Asks the leader to hand leadership to this member (etcd: server/etcdserver/server.go, MoveLeader). */
   askToLead(ctx: ActorContext): void {
     this.node.transferLeader(this.options.members.indexOf(this.options.process) + 1);
-    this.goOn(ctx);
+    this.handleReadies(ctx);
   }
 
   streams(): Iterable<Rng> {
@@ -253,14 +253,14 @@ export class EtcdMember {
     copy.node = this.node.clone();
     copy.state = this.state.clone();
     copy.applied = this.applied;
-    copy.ledTo = this.ledTo;
-    copy.countsIn = this.countsIn;
+    copy.committedAsLeader = this.committedAsLeader;
+    copy.lessorTerm = this.lessorTerm;
     copy.writing = this.writing;
     copy.ticks = this.ticks;
     copy.leaderlessSince = this.leaderlessSince;
     copy.starts = this.starts;
-    copy.lastAsk = this.lastAsk;
-    copy.asks = new Map(this.asks);
+    copy.lastRequestId = this.lastRequestId;
+    copy.pending = new Map(this.pending);
     copy.unsent = this.unsent.slice();
     copy.reads = new Map(this.reads);
     return copy;
@@ -271,7 +271,7 @@ export class EtcdMember {
     const next = new EtcdMember(this.options);
     next.rng = this.rng.clone();
     next.starts = this.starts;
-    next.lastAsk = this.lastAsk;
+    next.lastRequestId = this.lastRequestId;
     next.node = next.nodeOn(this.node.storage.clone());
     return next;
   }
@@ -279,12 +279,12 @@ export class EtcdMember {
   /* ---- the log ---------------------------------------------------------------------------------------- */
 
   /** Handles Readies until there are none left, or one has to wait for the disk. */
-  private goOn(ctx: ActorContext): void {
+  private handleReadies(ctx: ActorContext): void {
     this.noteCommitted();
     if (this.unsent.length > 0 && this.node.lead !== NONE) {
       const { unsent } = this;
       this.unsent = [];
-      for (const ask of unsent) this.passOn(ask, ctx);
+      for (const ask of unsent) this.submit(ask, ctx);
     }
     while (!this.writing && this.node.hasReady()) {
       const ready = this.node.ready();
@@ -292,16 +292,16 @@ export class EtcdMember {
       for (const { index, context } of ready.readStates) {
         const renewal = readRenewal(context);
         if (renewal === null) this.reads.set(Number(context), index);
-        else this.onLeadershipSure(renewal, ctx);
+        else this.onLeadershipConfirmed(renewal, ctx);
       }
       this.answerReads(ctx);
-      this.carryOut(ready, ctx);
+      this.persistAndSend(ready, ctx);
       this.noteCommitted();
     }
   }
 
   /** Persists a Ready and sends its messages. A leader sends appends and heartbeats while its disk still writes. Other messages wait. */
-  private carryOut(ready: Ready, ctx: ActorContext): void {
+  private persistAndSend(ready: Ready, ctx: ActorContext): void {
     const { entries, hardState, messages } = ready;
     const early = this.leads
       ? messages.filter(({ type }) => type === 'MsgApp' || type === 'MsgHeartbeat')
@@ -326,7 +326,7 @@ export class EtcdMember {
   }
 
   private noteCommitted(): void {
-    if (this.leads) this.ledTo = this.node.committed;
+    if (this.leads) this.committedAsLeader = this.node.committed;
     if (this.node.lead !== NONE) this.leaderlessSince = this.ticks;
   }
 
@@ -335,13 +335,13 @@ export class EtcdMember {
     if (data === null) {
       // This is the empty first entry of a term. All earlier entries are applied, so a new leader now knows every lease.
       if (!this.leads || term !== this.node.term) return;
-      this.countsIn = term;
+      this.lessorTerm = term;
       this.state.leases.restartAll(ctx.monotonicUs(), this.options.electionUs);
       return;
     }
     const { member, ask, change } = data as Proposal;
-    const answers = member === this.id && this.asks.delete(ask);
-    this.state.apply(change, { answers, tells: index <= this.ledTo }, ctx);
+    const answers = member === this.id && this.pending.delete(ask);
+    this.state.apply(change, { replies: answers, traces: index <= this.committedAsLeader }, ctx);
   }
 
   private send(messages: readonly RaftMessage[], ctx: ActorContext): void {
@@ -362,8 +362,8 @@ export class EtcdMember {
 
   /* ---- requests --------------------------------------------------------------------------------------- */
 
-  private passOn(ask: number, ctx: ActorContext): void {
-    const waiting = this.asks.get(ask);
+  private submit(ask: number, ctx: ActorContext): void {
+    const waiting = this.pending.get(ask);
     if (waiting === undefined) return;
     const { from, request } = waiting;
     if (request.kind === 'etcd.range') this.node.readIndex(String(ask));
@@ -380,16 +380,16 @@ export class EtcdMember {
     for (const [ask, index] of this.reads) {
       if (index > this.applied) continue;
       this.reads.delete(ask);
-      const waiting = this.asks.get(ask);
+      const waiting = this.pending.get(ask);
       if (waiting?.request.kind !== 'etcd.range') continue;
-      this.asks.delete(ask);
+      this.pending.delete(ask);
       this.state.onRange(waiting.from, waiting.request, ctx);
     }
   }
 
   private renew(ask: number, lease: number, ctx: ActorContext): void {
     const from = this.options.process;
-    if (this.countsLeases) this.node.readIndex(renewalOf({ from, ask, lease }));
+    if (this.isLessor) this.node.readIndex(renewalOf({ from, ask, lease }));
     else if (this.node.lead !== NONE && !this.leads) {
       const renew: EtcdPeerMessage = { kind: 'etcd.renew', bytes: HEADER_BYTES, id: ask, lease };
       ctx.send(this.leader, renew);
@@ -400,8 +400,8 @@ export class EtcdMember {
    * Renews a lease after a quorum has confirmed this leader. A paused or partitioned leader must not renew leases that its successor now
    * manages (etcd#15247).
    */
-  private onLeadershipSure({ from, ask, lease }: Renewal, ctx: ActorContext): void {
-    if (!this.countsLeases) return;
+  private onLeadershipConfirmed({ from, ask, lease }: Renewal, ctx: ActorContext): void {
+    if (!this.isLessor) return;
     const ttlUs = this.state.leases.keepAlive(lease, ctx.monotonicUs());
     if (from === this.options.process) {
       this.onRenewed(ask, ttlUs, ctx);
@@ -412,25 +412,25 @@ export class EtcdMember {
   }
 
   private onRenewed(ask: number, ttlUs: number, ctx: ActorContext): void {
-    const waiting = this.asks.get(ask);
+    const waiting = this.pending.get(ask);
     if (waiting?.request.kind !== 'etcd.keep-alive') return;
-    this.asks.delete(ask);
+    this.pending.delete(ask);
     const { id, lease } = waiting.request;
     answer(waiting.from, { kind: 'etcd.keep-alive-response', bytes: HEADER_BYTES, id, lease, ttlUs }, ctx);
   }
 
   /** Retries pending reads and keep-alives, which is safe because they do not change the log. */
-  private askAgain(ctx: ActorContext): void {
-    for (const [ask, { request }] of this.asks)
+  private retryReads(ctx: ActorContext): void {
+    for (const [ask, { request }] of this.pending)
       if ((request.kind === 'etcd.range' && !this.reads.has(ask)) || request.kind === 'etcd.keep-alive')
-        this.passOn(ask, ctx);
+        this.submit(ask, ctx);
   }
 
   /** Fails the clients whose requests have timed out. After a long time without a leader, it fails all clients, including watchers. */
-  private giveUp(ctx: ActorContext): void {
+  private failTimedOut(ctx: ActorContext): void {
     const leaderless = this.ticks - this.leaderlessSince >= LEADERLESS_TIMEOUTS * this.electionTicks;
     const late = new Set<ProcessId>();
-    for (const { from, untilTick } of this.asks.values())
+    for (const { from, untilTick } of this.pending.values())
       if (leaderless || this.ticks >= untilTick) late.add(from);
     if (leaderless) for (const process of this.state.watching()) late.add(process);
     const error = leaderless ? 'etcdserver: no leader' : 'etcdserver: request timed out';
@@ -445,7 +445,7 @@ export class EtcdMember {
   /** Drops a client's pending requests and watches. */
   private forget(client: ProcessId): void {
     this.state.forgetWatcher(client);
-    for (const [ask, { from }] of this.asks) if (from === client) this.asks.delete(ask);
+    for (const [ask, { from }] of this.pending) if (from === client) this.pending.delete(ask);
   }
 
   /* ---- leases ------------------------------------------------------------------------------------------- */
@@ -454,15 +454,15 @@ export class EtcdMember {
     return this.state.leases.all();
   }
 
-  get countsLeases(): boolean {
-    return this.leads && this.countsIn === this.node.term;
+  get isLessor(): boolean {
+    return this.leads && this.lessorTerm === this.node.term;
   }
 
-  private endLeases(ctx: ActorContext): void {
-    if (!this.countsLeases) return;
+  private expireLeases(ctx: ActorContext): void {
+    if (!this.isLessor) return;
     const { leases } = this.state;
     for (const { id } of leases.takeExpired(ctx.monotonicUs()))
-      if (!this.propose({ type: 'expire', lease: id }, 0, 0)) leases.notEnding(id);
+      if (!this.propose({ type: 'expire', lease: id }, 0, 0)) leases.cancelRevocation(id);
   }
 
   /* ---- helpers ------------------------------------------------------------------------------------------ */

@@ -188,23 +188,23 @@ export type EtcdPeerMessage = EtcdRaft | EtcdRenew | EtcdRenewResponse;
 /** Tracks the member that a client uses. The client moves to the next one when the connection breaks or the member fails its requests. */
 export class EtcdMembers {
   private readonly members: readonly ProcessId[];
-  private at = 0;
+  private index = 0;
 
   constructor(members: readonly ProcessId[]) {
     this.members = members;
   }
 
   get current(): ProcessId {
-    return this.members[this.at] ?? '';
+    return this.members[this.index] ?? '';
   }
 
   tryNext(): void {
-    this.at = (this.at + 1) % this.members.length;
+    this.index = (this.index + 1) % this.members.length;
   }
 
   clone(): EtcdMembers {
     const copy = new EtcdMembers(this.members);
-    copy.at = this.at;
+    copy.index = this.index;
     return copy;
   }
 }

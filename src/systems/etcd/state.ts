@@ -24,9 +24,9 @@ export type Change =
   | { readonly type: 'expire'; readonly lease: number };
 
 /** A member's duties for a change that it applies. Of all members, one replies to the client, and one traces the change. */
-export interface Part {
-  readonly answers: boolean;
-  readonly tells: boolean;
+export interface ApplyDuties {
+  readonly replies: boolean;
+  readonly traces: boolean;
 }
 
 interface Watcher {
@@ -53,12 +53,12 @@ export class EtcdState {
     return this.store.revision;
   }
 
-  apply(change: Change, part: Part, ctx: ActorContext): void {
+  apply(change: Change, duties: ApplyDuties, ctx: ActorContext): void {
     if (change.type === 'expire') {
       const lease = this.leases.remove(change.lease);
       if (lease === null) return;
-      ctx.sometimes('etcd.lease-expired', part.tells);
-      if (part.tells) ctx.trace({ kind: 'etcd.lease-expired', lease: lease.id, owner: lease.owner });
+      ctx.sometimes('etcd.lease-expired', duties.traces);
+      if (duties.traces) ctx.trace({ kind: 'etcd.lease-expired', lease: lease.id, owner: lease.owner });
       this.publish(this.store.deleteLeased(lease.id), ctx);
       return;
     }
@@ -67,19 +67,19 @@ export class EtcdState {
       case 'etcd.grant': {
         const { id, ttlUs } = request;
         const lease = this.leases.grant(from, ttlUs, ctx.monotonicUs()).id;
-        if (part.answers)
+        if (duties.replies)
           answer(from, { kind: 'etcd.grant-response', bytes: HEADER_BYTES, id, lease, ttlUs }, ctx);
         return;
       }
       case 'etcd.revoke': {
         const known = this.leases.remove(request.lease) !== null;
-        if (part.answers)
+        if (duties.replies)
           answer(from, { kind: 'etcd.revoke-response', bytes: HEADER_BYTES, id: request.id }, ctx);
         if (known) this.publish(this.store.deleteLeased(request.lease), ctx);
         return;
       }
       case 'etcd.txn':
-        this.applyTxn(from, request, part, ctx);
+        this.applyTxn(from, request, duties, ctx);
         return;
       default:
         unreachable(request);
@@ -155,7 +155,7 @@ export class EtcdState {
     };
   }
 
-  private applyTxn(from: ProcessId, request: EtcdTxn, part: Part, ctx: ActorContext): void {
+  private applyTxn(from: ProcessId, request: EtcdTxn, duties: ApplyDuties, ctx: ActorContext): void {
     const { id, compares, success, failure } = request;
     const missing = this.missingLease(success) || this.missingLease(failure);
     const result = missing
@@ -164,9 +164,9 @@ export class EtcdState {
     const { revision } = this.store;
     const { succeeded, ranges } = result;
     const error = missing ? 'requested lease not found' : '';
-    if (part.tells)
+    if (duties.traces)
       for (const event of result.events) if (event.type === 'put') this.tap?.onPut(from, event.kv, ctx);
-    if (part.answers)
+    if (duties.replies)
       answer(
         from,
         { kind: 'etcd.txn-response', bytes: HEADER_BYTES, id, succeeded, revision, ranges, error },

@@ -7,7 +7,7 @@ import type { PdActor } from '../pd/index.ts';
 import { must } from '../../base/assert.ts';
 
 /** A message between the PD and etcd parts of one process. */
-interface Letter {
+interface LocalMessage {
   readonly for: 'pd' | 'etcd';
   readonly message: Message;
 }
@@ -20,7 +20,7 @@ interface EarlyRequest {
 /** A member's priority for PD's leadership (pd-ctl: member leader_priority). */
 export interface LeaderPreference {
   /** The members with a lower priority than this member. */
-  readonly lesser: readonly ProcessId[];
+  readonly lowerPriority: readonly ProcessId[];
   readonly everyUs: number;
 }
 
@@ -28,17 +28,17 @@ const CHECK_PRIORITY: Timer = { kind: 'pd.check-priority' };
 
 /** The context of the PD or etcd part. It passes messages addressed to this process directly to the other part, without the network. */
 class PartContext extends ForwardingContext {
-  private readonly peer: Letter['for'];
-  private readonly letters: Letter[];
+  private readonly peer: LocalMessage['for'];
+  private readonly localMessages: LocalMessage[];
 
-  constructor(ctx: ActorContext, peer: Letter['for'], letters: Letter[]) {
+  constructor(ctx: ActorContext, peer: LocalMessage['for'], localMessages: LocalMessage[]) {
     super(ctx);
     this.peer = peer;
-    this.letters = letters;
+    this.localMessages = localMessages;
   }
 
   override send(to: ProcessId, message: Message): void {
-    if (to === this.self) this.letters.push({ for: this.peer, message });
+    if (to === this.self) this.localMessages.push({ for: this.peer, message });
     else super.send(to, message);
   }
 }
@@ -71,7 +71,7 @@ export class PdServer implements Actor {
   }
 
   start(ctx: ActorContext): void {
-    this.turn(ctx, (pd, etcd) => {
+    this.dispatch(ctx, (pd, etcd) => {
       this.etcd.start(etcd);
       this.pd.start(pd);
     });
@@ -79,7 +79,7 @@ export class PdServer implements Actor {
   }
 
   receive(from: ProcessId, message: Message, ctx: ActorContext): void {
-    this.turn(ctx, (pd, etcd) => {
+    this.dispatch(ctx, (pd, etcd) => {
       if (message.kind.startsWith('etcd.')) this.etcd.receive(from, message, etcd);
       // To resign, PD's leader transfers etcd's leadership, and PD's follows (pd: pkg/member/member.go, ResignEtcdLeader).
       else if (message.kind === 'pd.resign') this.etcd.resign(etcd);
@@ -89,7 +89,7 @@ export class PdServer implements Actor {
   }
 
   timer(timer: Timer, ctx: ActorContext): void {
-    this.turn(ctx, (pd, etcd) => {
+    this.dispatch(ctx, (pd, etcd) => {
       if (timer.kind === 'etcd.tick') this.etcd.timer(etcd);
       else if (timer.kind === CHECK_PRIORITY.kind) this.checkPriority(etcd);
       else this.pd.timer(timer, pd);
@@ -97,7 +97,7 @@ export class PdServer implements Actor {
   }
 
   written(work: QueuedWork, ctx: ActorContext): void {
-    this.turn(ctx, (_, etcd) => this.etcd.written(work, etcd));
+    this.dispatch(ctx, (_, etcd) => this.etcd.written(work, etcd));
   }
 
   worked(): void {
@@ -105,7 +105,7 @@ export class PdServer implements Actor {
   }
 
   disconnected(peer: ProcessId, ctx: ActorContext): void {
-    this.turn(ctx, (pd, etcd) => {
+    this.dispatch(ctx, (pd, etcd) => {
       this.early = this.early?.filter(({ from }) => from !== peer) ?? null;
       this.etcd.disconnected(peer, etcd);
       this.pd.disconnected(peer, pd);
@@ -127,16 +127,16 @@ export class PdServer implements Actor {
   }
 
   /** Runs one event, then delivers messages between the PD and etcd parts until none are left. */
-  private turn(ctx: ActorContext, happens: (pd: ActorContext, etcd: ActorContext) => void): void {
-    const letters: Letter[] = [];
-    const pd = new PartContext(ctx, 'etcd', letters);
-    const etcd = new PartContext(ctx, 'pd', letters);
-    happens(pd, etcd);
-    this.pd.onEtcdLed(this.etcd.leads, pd);
-    for (let next = letters.shift(); next !== undefined; next = letters.shift()) {
+  private dispatch(ctx: ActorContext, handle: (pd: ActorContext, etcd: ActorContext) => void): void {
+    const localMessages: LocalMessage[] = [];
+    const pd = new PartContext(ctx, 'etcd', localMessages);
+    const etcd = new PartContext(ctx, 'pd', localMessages);
+    handle(pd, etcd);
+    this.pd.onEtcdLeaderChanged(this.etcd.leads, pd);
+    for (let next = localMessages.shift(); next !== undefined; next = localMessages.shift()) {
       if (next.for === 'etcd') this.etcd.receive(ctx.self, next.message, etcd);
       else this.pd.receive(ctx.self, next.message, pd);
-      this.pd.onEtcdLed(this.etcd.leads, pd);
+      this.pd.onEtcdLeaderChanged(this.etcd.leads, pd);
     }
     if (this.early !== null && this.pd.knowsLeader) this.open(ctx);
   }
@@ -146,9 +146,9 @@ export class PdServer implements Actor {
    * CheckPriority).
    */
   private checkPriority(ctx: ActorContext): void {
-    const { lesser, everyUs } = must(this.preference, 'a preference');
+    const { lowerPriority, everyUs } = must(this.preference, 'a preference');
     ctx.setTimer(everyUs, CHECK_PRIORITY);
-    if (lesser.includes(this.etcd.leader)) this.etcd.askToLead(ctx);
+    if (lowerPriority.includes(this.etcd.leader)) this.etcd.askToLead(ctx);
   }
 
   private open(ctx: ActorContext): void {

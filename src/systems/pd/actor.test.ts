@@ -23,7 +23,7 @@ import { formatStatement } from '../../model/words/statement.ts';
 const KEY_M = encodeRawKey('m');
 const PEERS: Peer[] = [1, 2, 3].map((store) => ({ id: store, storeId: store, role: 'voter' }));
 
-const TICK: PdTimer = { kind: 'pd.tso-tick', reign: 1 };
+const TICK: PdTimer = { kind: 'pd.tso-tick', leaderTerm: 1 };
 
 function region(
   id: number,

@@ -8,9 +8,9 @@ import { TS_ZERO } from '../../model/ts.ts';
 import type { Actor, ActorContext, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 import type { EtcdResponse } from '../etcd/msg.ts';
 import { PdDisk, isPdWork } from './disk.ts';
-import type { Known, PdWork } from './disk.ts';
+import type { InitialClusterState, PdWork } from './disk.ts';
 import { Election } from './election.ts';
-import type { ElectionNews, ElectionTimer } from './election.ts';
+import type { ElectionEvent, ElectionTimer } from './election.ts';
 import type { GcTimer } from './gc-worker.ts';
 import { ANSWER_BYTES } from './msg.ts';
 import type { GetMembersResponse, PdMessage, PdNotLeader } from './msg.ts';
@@ -51,7 +51,7 @@ export class PdActor implements Actor {
   private readonly options: PdOptions;
   private disk: PdDisk;
   /** The state that the cluster was created with, which every member knows. */
-  private first: PdDisk;
+  private initialDisk: PdDisk;
   private tso: TsoService;
   private service: PdService;
   /** The leader election, or null if PD has only one member. */
@@ -61,7 +61,7 @@ export class PdActor implements Actor {
   constructor(options: PdOptions, disk = new PdDisk(options.firstRegionId, options.firstPeerId)) {
     this.options = options;
     this.disk = disk;
-    this.first = disk.clone();
+    this.initialDisk = disk.clone();
     this.tso = new TsoService(options.config.pd, options.cluster, disk.savedMs, options.rules);
     const { process, cluster, etcd, rules } = options;
     this.service = PdService.first(options.config, { pd: process, cluster }, disk);
@@ -90,7 +90,7 @@ export class PdActor implements Actor {
   }
 
   /** The etcd revision of the last election that this member won, or 0. */
-  get electedAt(): number {
+  get electedRevision(): number {
     return this.election?.revision ?? 0;
   }
 
@@ -109,19 +109,19 @@ export class PdActor implements Actor {
    * Installs the cluster's initial Regions, in memory and on disk, before the run starts. `leaders[i]` is the store expected to lead
    * `regions[i]`, or 0 for none.
    */
-  bootstrap(regions: readonly Region[], leaders: readonly StoreId[], known?: Known): void {
+  bootstrap(regions: readonly Region[], leaders: readonly StoreId[], known?: InitialClusterState): void {
     assert(regions.length === leaders.length, 'one leader for each Region');
     for (const region of regions) this.disk.apply({ kind: 'pd.save-region', region });
     for (const record of known?.stores ?? []) this.disk.apply({ kind: 'pd.save-store', record });
     // Stores do not report that they are Offline, and dead stores report nothing, so every member must start with the store records.
-    if (known !== undefined) this.first = this.disk.clone();
+    if (known !== undefined) this.initialDisk = this.disk.clone();
     this.state.bootstrap(regions, leaders, known);
   }
 
   /** Blocks all garbage collection until `service` updates its safe point. Call this before `bootstrap`. */
   holdGcFor(service: string): void {
     const safePoint = { service, ts: TS_ZERO, expiresAtMs: Infinity };
-    for (const disk of [this.disk, this.first]) disk.apply({ kind: 'pd.save-safe-point', safePoint });
+    for (const disk of [this.disk, this.initialDisk]) disk.apply({ kind: 'pd.save-safe-point', safePoint });
     const { config, process, cluster } = this.options;
     this.service = PdService.first(config, { pd: process, cluster }, this.disk);
   }
@@ -152,7 +152,7 @@ export class PdActor implements Actor {
   /* ---- Actor -------------------------------------------------------------------------------------- */
 
   start(ctx: ActorContext): void {
-    if (this.election === null) this.reign(ctx);
+    if (this.election === null) this.startLeading(ctx);
     else this.election.start(ctx);
   }
 
@@ -161,7 +161,7 @@ export class PdActor implements Actor {
     if (election === null) {
       this.serve(from, message, ctx);
     } else if (message.kind.startsWith('etcd.')) {
-      this.onNews(election.receive(message as EtcdResponse, ctx), ctx);
+      this.onElectionEvent(election.receive(message as EtcdResponse, ctx), ctx);
       this.tso.leaseUntilUs = election.leaseUntilUs;
     } else if (message.kind === 'pd.resign') {
       if (!this.leads) return;
@@ -235,34 +235,35 @@ export class PdActor implements Actor {
     copy.service = this.service.clone(copy.disk);
     copy.election = this.election?.clone() ?? null;
     copy.leads = this.leads;
-    copy.first = this.first;
+    copy.initialDisk = this.initialDisk;
     return copy;
   }
 
   afterCrash(): PdActor {
-    const next = new PdActor(this.options, (this.election === null ? this.disk : this.first).clone());
-    next.service = this.service.anew(next.disk);
+    const next = new PdActor(this.options, (this.election === null ? this.disk : this.initialDisk).clone());
+    next.service = this.service.restarted(next.disk);
     return next;
   }
 
   /* ---- leadership ---------------------------------------------------------------------------------- */
 
   /** Reports whether this member now leads the embedded etcd. */
-  onEtcdLed(here: boolean, ctx: ActorContext): void {
-    if (this.election !== null && this.election.mayLead !== here) this.election.onEtcdLed(here, ctx);
+  onEtcdLeaderChanged(here: boolean, ctx: ActorContext): void {
+    if (this.election !== null && this.election.mayLead !== here)
+      this.election.onEtcdLeaderChanged(here, ctx);
   }
 
-  private onNews(news: ElectionNews | null, ctx: ActorContext): void {
-    if (news === null || this.election === null) return;
-    switch (news.type) {
+  private onElectionEvent(event: ElectionEvent | null, ctx: ActorContext): void {
+    if (event === null || this.election === null) return;
+    switch (event.type) {
       case 'elected':
-        this.takeOver(news.saved, this.election, ctx);
+        this.takeOver(event.saved, this.election, ctx);
         return;
       case 'saved':
-        this.onSaved(news.work, news.revision, new SavingContext(ctx, this.election));
+        this.onSaved(event.work, event.revision, new SavingContext(ctx, this.election));
         return;
       case 'lost':
-        this.stepDown(news.reason, ctx);
+        this.stepDown(event.reason, ctx);
     }
   }
 
@@ -270,15 +271,15 @@ export class PdActor implements Actor {
   private takeOver(saved: readonly PdWork[], election: Election, ctx: ActorContext): void {
     const { process, cluster } = this.options;
     ctx.trace({ kind: 'pd.elected', pd: process, cluster, revision: election.revision });
-    this.disk = this.first.clone();
+    this.disk = this.initialDisk.clone();
     for (const work of saved) this.disk.apply(work);
-    this.service = this.service.anew(this.disk);
+    this.service = this.service.restarted(this.disk);
     this.leads = true;
     this.tso.leaseUntilUs = election.leaseUntilUs;
-    this.reign(new SavingContext(ctx, election));
+    this.startLeading(new SavingContext(ctx, election));
   }
 
-  private reign(ctx: ActorContext): void {
+  private startLeading(ctx: ActorContext): void {
     this.service.saveIds(ctx);
     ctx.sometimes('pd.restarted-or-took-over', this.disk.savedMs > 0);
     this.tso.start(this.disk.savedMs, ctx);

@@ -16,7 +16,7 @@ import {
   takesReplicas,
 } from './cluster-info.ts';
 import type { RegionRow } from './operators.ts';
-import { EMPTY_MIB } from './store-book.ts';
+import { EMPTY_MIB } from './store-stats.ts';
 
 /**
  * A scheduler that balances the cluster (pd: pkg/schedule/schedulers). It proposes at most one operator per round. It ignores differences
@@ -68,9 +68,9 @@ const balanceLeader: BalanceScheduler = (info, pick) => {
 
 /** Moves a replica from a store with a high region score to one with a low score, if placement rules and isolation are no worse off. */
 const balanceRegion: BalanceScheduler = (info, pick) => {
-  const { peers, moving } = info.load();
+  const { peers, movingMib } = info.load();
   const tolerance = sizeTolerance(info, Math.max(0, ...peers.values()));
-  const under = (store: StoreId): number => moving.get(store) ?? 0;
+  const under = (store: StoreId): number => movingMib.get(store) ?? 0;
   const margin = (store: StoreId): number => MOVING_WEIGHT * Math.abs(under(store)) + tolerance;
   const scores = new Map(info.stores.map(({ store }) => [store, info.score(store)]));
   const sources = ranked(info, scores, ({ state }) => state === 'up').reverse();
@@ -105,10 +105,10 @@ const balanceRegion: BalanceScheduler = (info, pick) => {
   if (from === undefined || to === undefined || from === to) return ['rest.one-store'];
   if (info.score(from, under(from) - tolerance) > info.score(to, under(to) + tolerance))
     return ['rest.nothing-to-move', from];
-  const figure = (store: StoreId): number => Math.round(scores.get(store) ?? 0);
+  const roundedScore = (store: StoreId): number => Math.round(scores.get(store) ?? 0);
   return info.isWeighted
-    ? ['rest.scores-even', from, figure(from), to, figure(to)]
-    : ['rest.sizes-even', from, figure(from), to, figure(to), 2 * tolerance];
+    ? ['rest.scores-even', from, roundedScore(from), to, roundedScore(to)]
+    : ['rest.sizes-even', from, roundedScore(from), to, roundedScore(to), 2 * tolerance];
 };
 
 /**

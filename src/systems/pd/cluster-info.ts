@@ -14,8 +14,8 @@ import type { PdIdleReason } from '../../model/words/pd-idle.ts';
 import type { Order, Step } from './msg.ts';
 import type { Operator, OperatorKind, RegionRow } from './operators.ts';
 import type { Flow } from './region-flow.ts';
-import type { LimitKind, StoreFacts } from './store-book.ts';
-import { EMPTY_MIB } from './store-book.ts';
+import type { LimitKind, StoreFacts } from './store-stats.ts';
+import { EMPTY_MIB } from './store-stats.ts';
 
 /** An operator that a scheduler or checker proposes. */
 export interface Proposal {
@@ -83,11 +83,11 @@ export class Load {
   readonly peers = new Map<StoreId, number>();
   readonly sizes = new Map<StoreId, number>();
   /** The net MiB that running operators are moving to each store. Negative if more is leaving. */
-  readonly moving = new Map<StoreId, number>();
+  readonly movingMib = new Map<StoreId, number>();
 
   constructor(info: Pick<ClusterInfo, 'stores' | 'regions' | 'operators'>) {
     for (const { store } of info.stores)
-      for (const counts of [this.leaders, this.peers, this.sizes, this.moving]) counts.set(store, 0);
+      for (const counts of [this.leaders, this.peers, this.sizes, this.movingMib]) counts.set(store, 0);
     for (const row of info.regions) {
       add(this.leaders, row.leaderStore, 1);
       const size = sizeOf(row);
@@ -105,7 +105,7 @@ export class Load {
     const move = (store: StoreId, by: 1 | -1): void => {
       add(this.peers, store, by);
       add(this.sizes, store, by * sizeOf(row));
-      add(this.moving, store, by * sizeOf(row));
+      add(this.movingMib, store, by * sizeOf(row));
     };
     for (const step of [operator.step, ...operator.then]) {
       if (step.type === 'change-peer' && step.change === 'add-learner') {
@@ -139,19 +139,19 @@ export function fitOf(info: ClusterInfo, row: RegionRow): RegionFit<Member> {
     const role = store === row.leaderStore ? 'leader' : unlessLeader;
     return { ...facts, role, peer: peer.id, pending: row.pending.includes(peer.id) };
   });
-  const trouble = ({ state, leaving, pending }: Member): number => {
+  const severity = ({ state, leaving, pending }: Member): number => {
     if (state !== 'up') return 3;
     return leaving ? 2 : Number(pending);
   };
   const sizes = members.length > replicaCountOf(rules) ? info.load().sizes : null;
-  const keepsRather = (a: Member, b: Member): number =>
+  const comparePreference = (a: Member, b: Member): number =>
     sizes === null
       ? 0
       : Number(b.role === 'leader') - Number(a.role === 'leader') ||
         (sizes.get(a.store) ?? 0) - (sizes.get(b.store) ?? 0) ||
         b.store - a.store;
   return fitRegion(
-    members.sort((a, b) => trouble(a) - trouble(b) || keepsRather(a, b)),
+    members.sort((a, b) => severity(a) - severity(b) || comparePreference(a, b)),
     rules,
   );
 }

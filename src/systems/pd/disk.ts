@@ -125,7 +125,7 @@ export function isPdWork(work: QueuedWork): work is PdWork {
 }
 
 /** PD's initial knowledge of a cluster that was already running before the simulation starts. */
-export interface Known {
+export interface InitialClusterState {
   readonly stores: readonly StoreRecord[];
   readonly replicas: number;
   /** The contents of each Region's last heartbeat, in the order of the Regions. */

@@ -14,10 +14,15 @@ type Phase = 'watching' | 'granting' | 'campaigning' | 'loading' | 'leading';
 type Purpose =
   | { readonly for: 'look' | 'grant' | 'keep-alive'; readonly askedUs: number }
   | { readonly for: 'campaign' | 'load' | 'revoke' | 'clear' }
-  | { readonly for: 'save'; readonly work: PdWork; readonly reign: number; readonly askedUs: number };
+  | {
+      readonly for: 'save';
+      readonly work: PdWork;
+      readonly leaderRevision: number;
+      readonly askedUs: number;
+    };
 
 /** An event of the election that the PD member must handle. */
-export type ElectionNews =
+export type ElectionEvent =
   /** This member was elected. `saved` is the state that earlier leaders saved. */
   | { readonly type: 'elected'; readonly saved: readonly PdWork[] }
   | { readonly type: 'saved'; readonly work: PdWork; readonly revision: number }
@@ -61,9 +66,9 @@ export class Election {
   private phase: Phase = 'watching';
   private lease = 0;
   private leaseUntil = 0;
-  private created = 0;
+  private leaderKeyRevision = 0;
   private leaderNow: ProcessId = '';
-  private restUntilUs = 0;
+  private noCampaignUntilUs = 0;
   private lastId = 0;
   private pending = new Map<number, Purpose>();
   /** True if this member may campaign. Always true if etcd is a separate process. */
@@ -84,15 +89,19 @@ export class Election {
   }
 
   /** Records whether this member now leads the embedded etcd. */
-  onEtcdLed(here: boolean, ctx: ActorContext): void {
+  onEtcdLeaderChanged(here: boolean, ctx: ActorContext): void {
     this.mayLeadNow = here;
-    if (here && this.phase === 'watching') this.look(ctx);
+    if (here && this.phase === 'watching') this.readLeaderKey(ctx);
   }
 
   /** True if a save of the timestamp window has been pending for `timeoutUs`, so that the leader must step down. */
   failedToSave(nowUs: number, timeoutUs: number): boolean {
     for (const purpose of this.pending.values())
-      if (purpose.for === 'save' && purpose.reign === this.created && purpose.work.kind === 'pd.save-window')
+      if (
+        purpose.for === 'save' &&
+        purpose.leaderRevision === this.leaderKeyRevision &&
+        purpose.work.kind === 'pd.save-window'
+      )
         if (nowUs - purpose.askedUs >= timeoutUs) return true;
     return false;
   }
@@ -118,12 +127,12 @@ export class Election {
 
   /** The etcd revision of the last election that this member won, or 0. */
   get revision(): number {
-    return this.created;
+    return this.leaderKeyRevision;
   }
 
   start(ctx: ActorContext): void {
-    this.ask({ kind: 'etcd.watch', bytes: 32, watch: WATCH, prefix: LEADER_KEY, startRevision: 0 }, ctx);
-    this.look(ctx);
+    this.send({ kind: 'etcd.watch', bytes: 32, watch: WATCH, prefix: LEADER_KEY, startRevision: 0 }, ctx);
+    this.readLeaderKey(ctx);
   }
 
   /**
@@ -132,16 +141,26 @@ export class Election {
    */
   save(work: PdWork, bytes: number, ctx: ActorContext): void {
     const guarded = work.kind !== 'pd.save-window' || ruleOn(this.options.rules, 'R-TSO-SAVE-GUARDED');
-    const mine: EtcdCompare = { target: 'create', key: LEADER_KEY, op: '=', revision: this.created };
+    const mine: EtcdCompare = {
+      target: 'create',
+      key: LEADER_KEY,
+      op: '=',
+      revision: this.leaderKeyRevision,
+    };
     const put = { type: 'put', key: keyOf(work), value: JSON.stringify(work), lease: 0 } as const;
-    const id = this.expect({ for: 'save', work, reign: this.created, askedUs: ctx.monotonicUs() });
+    const id = this.expect({
+      for: 'save',
+      work,
+      leaderRevision: this.leaderKeyRevision,
+      askedUs: ctx.monotonicUs(),
+    });
     const compares = guarded ? [mine] : [];
-    this.ask({ kind: 'etcd.txn', bytes: 64 + bytes, id, compares, success: [put], failure: [] }, ctx);
+    this.send({ kind: 'etcd.txn', bytes: 64 + bytes, id, compares, success: [put], failure: [] }, ctx);
   }
 
   /** Resigns by revoking the lease, which deletes the leader key. This member then waits one lease period, so that another can win. */
   resign(ctx: ActorContext): void {
-    this.restUntilUs = ctx.monotonicUs() + this.options.leaseUs;
+    this.noCampaignUntilUs = ctx.monotonicUs() + this.options.leaseUs;
     this.revoke(ctx);
   }
 
@@ -154,10 +173,10 @@ export class Election {
     // Clients must not be redirected to this member while etcd cannot name the leader.
     if (this.leaderNow === this.options.process) this.leaderNow = '';
     for (const [id, purpose] of this.pending) if (purpose.for !== 'save') this.pending.delete(id);
-    this.look(ctx);
+    this.readLeaderKey(ctx);
   }
 
-  receive(response: EtcdResponse, ctx: ActorContext): ElectionNews | null {
+  receive(response: EtcdResponse, ctx: ActorContext): ElectionEvent | null {
     if (response.kind === 'etcd.watch-events') {
       for (const { type, kv } of response.events) this.leaderNow = type === 'put' ? kv.value : '';
       if (response.events.length > 0 && this.leaderNow === '') this.campaign(ctx);
@@ -172,7 +191,7 @@ export class Election {
     if (purpose === undefined) return null;
     switch (response.kind) {
       case 'etcd.range-response':
-        return purpose.for === 'load' ? this.onLoaded(response.kvs) : this.onLooked(response.kvs, ctx);
+        return purpose.for === 'load' ? this.onLoaded(response.kvs) : this.onLeaderKeyRead(response.kvs, ctx);
       case 'etcd.grant-response':
         if (this.phase === 'granting' && purpose.for === 'grant')
           this.onGranted(response.lease, purpose.askedUs + response.ttlUs, ctx);
@@ -184,10 +203,12 @@ export class Election {
         return null;
       case 'etcd.txn-response':
         if (purpose.for === 'save') {
-          const { work, reign } = purpose;
+          const { work, leaderRevision } = purpose;
           if (response.succeeded) return { type: 'saved', work, revision: response.revision };
           ctx.sometimes('pd.save-of-former-leader-refused');
-          return reign === this.created ? { type: 'lost', reason: ['pd.leader-key-gone'] } : null;
+          return leaderRevision === this.leaderKeyRevision
+            ? { type: 'lost', reason: ['pd.leader-key-gone'] }
+            : null;
         }
         if (purpose.for === 'campaign') this.onCampaigned(response, ctx);
         return null;
@@ -227,9 +248,9 @@ export class Election {
     copy.phase = this.phase;
     copy.lease = this.lease;
     copy.leaseUntil = this.leaseUntil;
-    copy.created = this.created;
+    copy.leaderKeyRevision = this.leaderKeyRevision;
     copy.leaderNow = this.leaderNow;
-    copy.restUntilUs = this.restUntilUs;
+    copy.noCampaignUntilUs = this.noCampaignUntilUs;
     copy.lastId = this.lastId;
     copy.pending = new Map(this.pending);
     copy.mayLeadNow = this.mayLeadNow;
@@ -237,13 +258,13 @@ export class Election {
   }
 
   private onReconnect(ctx: ActorContext): void {
-    this.ask({ kind: 'etcd.watch', bytes: 32, watch: WATCH, prefix: LEADER_KEY, startRevision: 0 }, ctx);
+    this.send({ kind: 'etcd.watch', bytes: 32, watch: WATCH, prefix: LEADER_KEY, startRevision: 0 }, ctx);
     if (this.phase === 'leading') {
       this.keepAlive(ctx);
       const unsure = [...this.pending.values()];
       this.pending.clear();
       for (const purpose of unsure)
-        if (purpose.for === 'save' && purpose.reign === this.created) {
+        if (purpose.for === 'save' && purpose.leaderRevision === this.leaderKeyRevision) {
           ctx.sometimes('pd.save-repeated');
           this.save(purpose.work, 0, ctx);
         }
@@ -251,15 +272,15 @@ export class Election {
     }
     this.phase = 'watching';
     this.lease = 0;
-    this.look(ctx);
+    this.readLeaderKey(ctx);
   }
 
-  private look(ctx: ActorContext): void {
+  private readLeaderKey(ctx: ActorContext): void {
     const id = this.expect({ for: 'look', askedUs: ctx.monotonicUs() });
-    this.ask({ kind: 'etcd.range', bytes: 32, id, key: LEADER_KEY, prefix: false }, ctx);
+    this.send({ kind: 'etcd.range', bytes: 32, id, key: LEADER_KEY, prefix: false }, ctx);
   }
 
-  private onLooked(kvs: readonly EtcdKeyValue[], ctx: ActorContext): null {
+  private onLeaderKeyRead(kvs: readonly EtcdKeyValue[], ctx: ActorContext): null {
     this.leaderNow = kvs[0]?.value ?? '';
     if (this.leaderNow === '') this.campaign(ctx);
     else if (this.leaderNow === this.options.process && this.isInside) this.clearOwnKey(ctx);
@@ -275,19 +296,19 @@ export class Election {
     const own: EtcdCompare = { target: 'value', key: LEADER_KEY, op: '=', value: this.options.process };
     const clear = { type: 'delete', key: LEADER_KEY, prefix: false } as const;
     const id = this.expect({ for: 'clear' });
-    this.ask({ kind: 'etcd.txn', bytes: 64, id, compares: [own], success: [clear], failure: [] }, ctx);
+    this.send({ kind: 'etcd.txn', bytes: 64, id, compares: [own], success: [clear], failure: [] }, ctx);
   }
 
   private campaign(ctx: ActorContext): void {
     if (this.phase !== 'watching' || !this.mayLeadNow) return;
     const nowUs = ctx.monotonicUs();
-    if (nowUs < this.restUntilUs) {
-      this.arm('pd.campaign', this.restUntilUs - nowUs, ctx);
+    if (nowUs < this.noCampaignUntilUs) {
+      this.arm('pd.campaign', this.noCampaignUntilUs - nowUs, ctx);
       return;
     }
     this.phase = 'granting';
     const id = this.expect({ for: 'grant', askedUs: nowUs });
-    this.ask({ kind: 'etcd.grant', bytes: 16, id, ttlUs: this.options.leaseUs }, ctx);
+    this.send({ kind: 'etcd.grant', bytes: 16, id, ttlUs: this.options.leaseUs }, ctx);
   }
 
   private onGranted(lease: number, untilUs: number, ctx: ActorContext): void {
@@ -297,9 +318,12 @@ export class Election {
     this.arm('pd.keep-alive', Math.floor(this.options.leaseUs / 3), ctx);
     const absent: EtcdCompare = { target: 'create', key: LEADER_KEY, op: '=', revision: 0 };
     const put = { type: 'put', key: LEADER_KEY, value: this.options.process, lease } as const;
-    const look = { type: 'range', key: LEADER_KEY, prefix: false } as const;
+    const readLeaderKey = { type: 'range', key: LEADER_KEY, prefix: false } as const;
     const id = this.expect({ for: 'campaign' });
-    this.ask({ kind: 'etcd.txn', bytes: 96, id, compares: [absent], success: [put], failure: [look] }, ctx);
+    this.send(
+      { kind: 'etcd.txn', bytes: 96, id, compares: [absent], success: [put], failure: [readLeaderKey] },
+      ctx,
+    );
   }
 
   private onCampaigned(
@@ -321,25 +345,25 @@ export class Election {
       return;
     }
     this.phase = 'loading';
-    this.created = response.revision;
+    this.leaderKeyRevision = response.revision;
     this.leaderNow = this.options.process;
     const id = this.expect({ for: 'load' });
-    this.ask({ kind: 'etcd.range', bytes: 32, id, key: DATA_PREFIX, prefix: true }, ctx);
+    this.send({ kind: 'etcd.range', bytes: 32, id, key: DATA_PREFIX, prefix: true }, ctx);
   }
 
-  private onLoaded(kvs: readonly EtcdKeyValue[]): ElectionNews | null {
+  private onLoaded(kvs: readonly EtcdKeyValue[]): ElectionEvent | null {
     if (this.phase !== 'loading') return null;
     this.phase = 'leading';
     return { type: 'elected', saved: kvs.map((kv) => JSON.parse(kv.value) as PdWork) };
   }
 
   private revoke(ctx: ActorContext): void {
-    this.ask({ kind: 'etcd.revoke', bytes: 16, id: this.expect({ for: 'revoke' }), lease: this.lease }, ctx);
+    this.send({ kind: 'etcd.revoke', bytes: 16, id: this.expect({ for: 'revoke' }), lease: this.lease }, ctx);
   }
 
   private keepAlive(ctx: ActorContext): void {
     const id = this.expect({ for: 'keep-alive', askedUs: ctx.monotonicUs() });
-    this.ask({ kind: 'etcd.keep-alive', bytes: 16, id, lease: this.lease }, ctx);
+    this.send({ kind: 'etcd.keep-alive', bytes: 16, id, lease: this.lease }, ctx);
   }
 
   private arm(kind: ElectionTimer['kind'], delayUs: number, ctx: ActorContext): void {
@@ -352,7 +376,7 @@ export class Election {
     return this.lastId;
   }
 
-  private ask(request: EtcdRequest, ctx: ActorContext): void {
+  private send(request: EtcdRequest, ctx: ActorContext): void {
     ctx.send(this.options.etcd, request);
   }
 }

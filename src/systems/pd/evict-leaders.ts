@@ -16,11 +16,11 @@ export function evictLeader(store: StoreId, info: ClusterInfo, pick: (count: num
   const free = led.filter(({ region }) => !info.busy(region.id, PRIORITY.urgent));
   const [busy] = led;
   if (free.length === 0 && busy !== undefined) return ['rest.busy', busy.region.id];
-  const heirs = (row: RegionRow): StoreId[] =>
+  const candidates = (row: RegionRow): StoreId[] =>
     row.region.peers.map((peer) => peer.storeId).filter((other) => canLead(info, row, other));
-  const [row] = free.filter((each) => heirs(each).length > 0);
+  const [row] = free.filter((each) => candidates(each).length > 0);
   if (row === undefined) return ['rest.no-heir', free[0]?.region.id ?? 0];
-  const all = heirs(row);
+  const all = candidates(row);
   const to = all[pick(all.length)] ?? 0;
   return {
     kind: 'leader',
@@ -39,7 +39,7 @@ const EVICT_SCORE = 100;
 export interface SlowStore {
   readonly store: StoreId;
   /** The time at which the store stopped being slow (monotonic µs), or null while it is slow. */
-  readonly quickSinceUs: number | null;
+  readonly recoveredSinceUs: number | null;
 }
 
 /**
@@ -54,14 +54,16 @@ export function slowStoreAfter(
   if (before !== null) {
     const facts = stores.find(({ store }) => store === before.store);
     if (facts === undefined) return null;
-    if (facts.slowScore > 1) return { store: before.store, quickSinceUs: null };
-    const quickSinceUs = before.quickSinceUs ?? nowUs;
-    return nowUs - quickSinceUs >= config.slowStoreRecoveryUs ? null : { store: before.store, quickSinceUs };
+    if (facts.slowScore > 1) return { store: before.store, recoveredSinceUs: null };
+    const recoveredSinceUs = before.recoveredSinceUs ?? nowUs;
+    return nowUs - recoveredSinceUs >= config.slowStoreRecoveryUs
+      ? null
+      : { store: before.store, recoveredSinceUs };
   }
   const slow = stores.filter(({ leaving, slowScore }) => !leaving && slowScore >= SLOW_SCORE);
   const [only] = slow;
   if (only === undefined || slow.length > 1 || only.slowScore < EVICT_SCORE) return null;
-  return { store: only.store, quickSinceUs: null };
+  return { store: only.store, recoveredSinceUs: null };
 }
 
 export function whyNoSlowStore(info: ClusterInfo): PdIdleReason {

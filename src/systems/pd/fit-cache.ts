@@ -10,28 +10,28 @@ import type { RegionRow } from './operators.ts';
 const FITS = new WeakMap<Region, Entry>();
 
 interface Entry extends Pick<RegionRow, 'leaderStore' | 'pending'> {
-  readonly circumstances: string;
+  readonly cacheKey: string;
   readonly fit: RegionFit<Member>;
 }
 
 /**
- * Returns the Region's fit, from the cache if it is valid. `circumstances` encodes the stores and the rules. A fit with surplus replicas is
+ * Returns the Region's fit, from the cache if it is valid. `cacheKey` encodes the stores and the rules. A fit with surplus replicas is
  * not cached, because it also depends on the stores' sizes.
  */
 export function cachedFit(
   row: RegionRow,
-  circumstances: string,
+  cacheKey: string,
   compute: () => RegionFit<Member>,
 ): RegionFit<Member> {
   const { region, leaderStore, pending } = row;
   const known = FITS.get(region);
   if (
-    known?.circumstances === circumstances &&
+    known?.cacheKey === cacheKey &&
     known.leaderStore === leaderStore &&
     String(known.pending) === String(pending)
   )
     return known.fit;
   const fit = compute();
-  if (fit.orphans.length === 0) FITS.set(region, { circumstances, leaderStore, pending, fit });
+  if (fit.orphans.length === 0) FITS.set(region, { cacheKey, leaderStore, pending, fit });
   return fit;
 }

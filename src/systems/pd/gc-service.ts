@@ -17,7 +17,7 @@ import { SafePoints } from './safe-points.ts';
 const SAFE_POINT_BYTES = 40;
 
 /** Identifies a PD member by its process and cluster. */
-export interface PdPlace {
+export interface PdIdentity {
   readonly pd: ProcessId;
   readonly cluster: ClusterName;
 }
@@ -30,7 +30,7 @@ export class GcService {
 
   constructor(
     disk: PdDisk,
-    private readonly place: PdPlace,
+    private readonly place: PdIdentity,
     private readonly worker: GcWorker,
   ) {
     this.safePoints = new SafePoints(disk.safePoints);
@@ -38,7 +38,7 @@ export class GcService {
   }
 
   /** Returns a new service that starts from `disk`, after a crash or an election. */
-  anew(disk: PdDisk): GcService {
+  restarted(disk: PdDisk): GcService {
     return new GcService(disk, this.place, this.worker.afterCrash());
   }
 

@@ -64,9 +64,9 @@ export class GcWorker {
 
   /**
    * Returns the new safe point: at most the lowest service safe point `services` and below every lock, but never below the current one,
-   * `now`.
+   * `current`.
    */
-  allowed(now: Ts, services: Ts, ctx: ActorContext): Ts {
+  allowed(current: Ts, services: Ts, ctx: ActorContext): Ts {
     const since = ctx.monotonicUs() - this.config.storeDisconnectedUs;
     let limit = services;
     for (const { oldestLock, atUs } of this.locks.values()) {
@@ -74,7 +74,7 @@ export class GcWorker {
       if (oldestLock !== TS_MAX && atUs >= since) limit = minTs(limit, (oldestLock - 1) as Ts);
     }
     ctx.sometimes('gc.held-by-lock', limit < services);
-    return maxTs(now, limit);
+    return maxTs(current, limit);
   }
 
   clone(): GcWorker {

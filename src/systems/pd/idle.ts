@@ -6,16 +6,20 @@ import type { Advice } from './cluster-info.ts';
 import { isProposal, touchesLeaving } from './cluster-info.ts';
 import { evictLeader, whyNoSlowStore } from './evict-leaders.ts';
 import { checkMerge } from './merge-checker.ts';
-import { rowToCheck } from './picture.ts';
-import type { Around, Picture } from './picture.ts';
+import { rowToCheck } from './scheduling-state.ts';
+import type { SchedulingContext, SchedulingState } from './scheduling-state.ts';
 import { checkRules } from './rule-checker.ts';
-import type { Emptying } from './store-registry.ts';
+import type { OfflineProgress } from './store-registry.ts';
 
 /** The name of an idle scheduler or checker, and the reason that it is idle. */
 export type Idle = readonly [scheduler: string, reason: PdIdleReason];
 
 /** Returns the enabled schedulers that have nothing to propose now, each with its reason. */
-export function idleSchedulers(picture: Picture, around: Around, nowUs: number): readonly Idle[] {
+export function idleSchedulers(
+  picture: SchedulingState,
+  around: SchedulingContext,
+  nowUs: number,
+): readonly Idle[] {
   const info = picture.info(around, nowUs);
   const first = (): number => 0;
   const advice: (readonly [string, Advice])[] = [];
@@ -24,14 +28,14 @@ export function idleSchedulers(picture: Picture, around: Around, nowUs: number):
   if (picture.isOn('evict-slow-store') && picture.slow === null)
     advice.push(['evict-slow-store', whyNoSlowStore(info)]);
   for (const store of picture.withoutLeaders) advice.push(['evict-leader', evictLeader(store, info, first)]);
-  return resting(advice);
+  return idleOf(advice);
 }
 
 /** Returns why the rule checker and the merge checker propose nothing for a Region. */
 export function idleCheckers(
   region: RegionId,
-  picture: Picture,
-  around: Around,
+  picture: SchedulingState,
+  around: SchedulingContext,
   nowUs: number,
 ): readonly Idle[] {
   const row = around.world.regions.table.byId(region);
@@ -42,14 +46,14 @@ export function idleCheckers(
     if (!on) return [name, ['rest.off', name]];
     return [name, info.busy(region) ? ['rest.busy', region] : check()];
   };
-  return resting([
+  return idleOf([
     ask('rule-checker', rules, () => checkRules(rowToCheck(row, around), info)),
     ask('merge-checker', picture.isOn('merge-checker'), () => checkMerge(rowToCheck(row, around), info)),
   ]);
 }
 
 /** An Offline store that is not losing replicas. `reason` is null if PD is still trying to move them. */
-export interface Stalled extends Emptying {
+export interface Stalled extends OfflineProgress {
   readonly reason: PdIdleReason | null;
 }
 
@@ -57,9 +61,9 @@ export interface Stalled extends Emptying {
  * Returns the Offline stores that have lost no replica within the timeout of an operator step, or whose replicas no other store can take.
  */
 export function stalledStores(
-  offline: readonly Emptying[],
-  picture: Picture,
-  around: Around,
+  offline: readonly OfflineProgress[],
+  picture: SchedulingState,
+  around: SchedulingContext,
   nowUs: number,
 ): Stalled[] {
   if (offline.length === 0) return [];
@@ -81,7 +85,11 @@ export function stalledStores(
  * Returns why the rule checker is stuck on the Regions of Offline stores, or on any Region if there are none. Returns null if the checker
  * has work in progress, has nothing to do, or only waits for a store limit.
  */
-export function obstacleOf(picture: Picture, around: Around, nowUs: number): PdIdleReason | null {
+export function obstacleOf(
+  picture: SchedulingState,
+  around: SchedulingContext,
+  nowUs: number,
+): PdIdleReason | null {
   const info = picture.info(around, nowUs);
   const leaving = info.regions.filter((row) => touchesLeaving(info, row));
   let obstacle: PdIdleReason | null = null;
@@ -94,6 +102,6 @@ export function obstacleOf(picture: Picture, around: Around, nowUs: number): PdI
   return obstacle;
 }
 
-function resting(advice: readonly (readonly [string, Advice])[]): readonly Idle[] {
+function idleOf(advice: readonly (readonly [string, Advice])[]): readonly Idle[] {
   return advice.flatMap(([name, each]) => (isProposal(each) ? [] : [[name, each] as const]));
 }

@@ -2,5 +2,5 @@
 export { PdActor } from './actor.ts';
 export type { PdOptions } from './actor.ts';
 export * from './msg.ts';
-export type { Known, PdDisk } from './disk.ts';
+export type { InitialClusterState as Known, PdDisk } from './disk.ts';
 export { requested } from './operators.ts';

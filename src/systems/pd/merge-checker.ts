@@ -23,8 +23,8 @@ export function checkMerge(row: RegionRow, info: ClusterInfo): Advice {
   const { region } = row;
   const why = whyNotMerge(row, info);
   if (why !== null) return why;
-  const at = info.regions.findIndex((each) => each.region.id === region.id);
-  const adjacent = [info.regions[at + 1], info.regions[at - 1]].filter(
+  const index = info.regions.findIndex((each) => each.region.id === region.id);
+  const adjacent = [info.regions[index + 1], info.regions[index - 1]].filter(
     (each) => each !== undefined && (rangesTouch(region, each.region) || rangesTouch(each.region, region)),
   ) as RegionRow[];
   const reasons = adjacent.map((each) => whyNotInto(each, row, info));

@@ -108,11 +108,15 @@ export type Step =
       readonly peer: PeerId;
     }
   /** Enters a joint configuration in which `promote` become voters and `demote` learners. PD also requests leaving it. */
-  | { readonly type: 'enter-joint'; readonly promote: readonly Placed[]; readonly demote: readonly Placed[] }
+  | {
+      readonly type: 'enter-joint';
+      readonly promote: readonly PeerLocation[];
+      readonly demote: readonly PeerLocation[];
+    }
   | { readonly type: 'leave-joint' };
 
 /** A peer and its store. */
-export interface Placed {
+export interface PeerLocation {
   readonly peer: PeerId;
   readonly store: StoreId;
 }
@@ -345,32 +349,32 @@ export interface PdResign extends Message {
  */
 export class PdMembers {
   private readonly members: readonly ProcessId[];
-  private at: ProcessId;
+  private member: ProcessId;
 
   constructor(members: readonly ProcessId[]) {
     this.members = members;
-    this.at = members[0] ?? '';
+    this.member = members[0] ?? '';
   }
 
   /** The member to send requests to. */
   get current(): ProcessId {
-    return this.at;
+    return this.member;
   }
 
   /** Switches to the leader that a member has named, or to the next member if `leader` is ''. */
   follow(leader: ProcessId): void {
-    if (this.members.includes(leader)) this.at = leader;
+    if (this.members.includes(leader)) this.member = leader;
     else this.tryNext();
   }
 
   /** Switches to the next member. */
   tryNext(): void {
-    this.at = this.members[(this.members.indexOf(this.at) + 1) % this.members.length] ?? this.at;
+    this.member = this.members[(this.members.indexOf(this.member) + 1) % this.members.length] ?? this.member;
   }
 
   clone(): PdMembers {
     const copy = new PdMembers(this.members);
-    copy.at = this.at;
+    copy.member = this.member;
     return copy;
   }
 }

@@ -10,8 +10,8 @@ import type { Schedule } from './disk.ts';
 import { evictLeader, whyNoSlowStore } from './evict-leaders.ts';
 import { checkMerge } from './merge-checker.ts';
 import type { OperatorKind, RegionRow } from './operators.ts';
-import { rowToCheck } from './picture.ts';
-import type { Around, Picture } from './picture.ts';
+import { rowToCheck } from './scheduling-state.ts';
+import type { SchedulingContext, SchedulingState } from './scheduling-state.ts';
 import { changesOf, isOrder } from './placement.ts';
 import { checkRules } from './rule-checker.ts';
 
@@ -34,16 +34,16 @@ export interface PatrolTimer {
  * Administrators' requests are carried out whichever schedulers are enabled: Offline stores are emptied, and leaders are evicted.
  */
 export class Patrol {
-  readonly picture: Picture;
+  readonly picture: SchedulingState;
   /** By scheduler, the last traced reason for being idle. */
-  private rests = new Map<string, string>();
+  private idleReasons = new Map<string, string>();
   private round = 0;
   private running = false;
   /** True if, in the last run of the schedulers, one of them proposed an operator, even if a limit blocked it. */
   private hasWork = false;
   private isTurnArmed = false;
 
-  constructor(picture: Picture) {
+  constructor(picture: SchedulingState) {
     this.picture = picture;
   }
 
@@ -85,7 +85,7 @@ export class Patrol {
 
   /** Starts or stops the patrol timer. It runs only while some checker or scheduler needs to scan the whole cluster. */
   startRounds(leaving: boolean, ctx: ActorContext): void {
-    this.rests.clear();
+    this.idleReasons.clear();
     const { schedulers, evicted } = this.picture.schedule;
     const wanted = leaving || evicted.length > 0 || schedulers.some((name) => name !== 'joint-state-checker');
     if (wanted && !this.running) {
@@ -114,7 +114,7 @@ export class Patrol {
   }
 
   /** Runs a patrol, or the schedulers alone. While `paused` is set for an unsafe recovery, nothing is scheduled. */
-  onTimer(timer: PatrolTimer, around: Around, ctx: ActorContext, paused = false): void {
+  onTimer(timer: PatrolTimer, around: SchedulingContext, ctx: ActorContext, paused = false): void {
     if (!this.running || timer.round !== this.round) return;
     const isPatrol = timer.kind === 'pd.patrol';
     if (isPatrol) this.arm(ctx);
@@ -125,7 +125,7 @@ export class Patrol {
     if (!picture.isPrepared(around, nowUs)) {
       const rows = around.world.regions.table.all();
       const known = rows.filter(({ leaderStore }) => leaderStore !== 0).length;
-      this.rest('prepare-checker', ['rest.not-prepared', known, rows.length], ctx);
+      this.traceIdle('prepare-checker', ['rest.not-prepared', known, rows.length], ctx);
       return;
     }
     picture.refresh(around, nowUs);
@@ -139,26 +139,31 @@ export class Patrol {
     this.runSchedulers(isPatrol, info, around, ctx);
   }
 
-  private runCheckers(info: () => ClusterInfo, around: Around, ctx: ActorContext): void {
+  private runCheckers(info: () => ClusterInfo, around: SchedulingContext, ctx: ActorContext): void {
     const { picture } = this;
     const { leaving } = info();
     if (picture.keepsReplicas || leaving.length > 0)
-      this.showRegions(around, (row) => {
+      this.forEachIdleRegion(around, (row) => {
         const now = info();
         const leaves = touchesLeaving(now, row);
         if (!picture.keepsReplicas && !leaves) return;
         const advice = checkRules(rowToCheck(row, around), now);
         if (isProposal(advice)) this.propose(advice, around, ctx);
-        else if (leaves) this.rest('rule-checker', advice, ctx);
+        else if (leaves) this.traceIdle('rule-checker', advice, ctx);
       });
     if (picture.isOn('merge-checker'))
-      this.showRegions(around, (row) => {
+      this.forEachIdleRegion(around, (row) => {
         const advice = checkMerge(rowToCheck(row, around), info());
         if (isProposal(advice)) this.propose(advice, around, ctx);
       });
   }
 
-  private runSchedulers(isPatrol: boolean, info: () => ClusterInfo, around: Around, ctx: ActorContext): void {
+  private runSchedulers(
+    isPatrol: boolean,
+    info: () => ClusterInfo,
+    around: SchedulingContext,
+    ctx: ActorContext,
+  ): void {
     const { picture } = this;
     this.hasWork = false;
     const rng = ctx.rng('patrol');
@@ -166,17 +171,17 @@ export class Patrol {
     for (const [name, balance] of balancers())
       // PD's shortest interval for hot Regions is a second (pd: pkg/schedule/schedulers/hot_region.go).
       if (picture.isOn(name) && (isPatrol || name !== 'hot-region'))
-        this.follow(name, balance(info(), pick), around, ctx);
+        this.actOn(name, balance(info(), pick), around, ctx);
     if (picture.isOn('evict-slow-store') && picture.slow === null)
-      this.rest('evict-slow-store', whyNoSlowStore(info()), ctx);
+      this.traceIdle('evict-slow-store', whyNoSlowStore(info()), ctx);
     for (const store of picture.withoutLeaders) {
       const name = picture.schedule.evicted.includes(store) ? 'evict-leader' : 'evict-slow-store';
       // Evict as many leaders at once as the schedule limit allows.
-      while (this.follow(name, evictLeader(store, info(), pick), around, ctx));
+      while (this.actOn(name, evictLeader(store, info(), pick), around, ctx));
     }
   }
 
-  private showRegions({ scheduler, world }: Around, to: (row: RegionRow) => void): void {
+  private forEachIdleRegion({ scheduler, world }: SchedulingContext, to: (row: RegionRow) => void): void {
     for (const row of world.regions.table.all()) {
       // Skip a Region that has an operator, which may have started earlier in this round.
       const { id } = row.region;
@@ -185,15 +190,15 @@ export class Patrol {
   }
 
   /** Starts the proposed operator if its limit allows, or else traces why the scheduler is idle. Returns true if an operator started. */
-  private follow(name: string, advice: Advice, around: Around, ctx: ActorContext): boolean {
+  private actOn(name: string, advice: Advice, around: SchedulingContext, ctx: ActorContext): boolean {
     if (!isProposal(advice)) {
-      this.rest(name, advice, ctx);
+      this.traceIdle(name, advice, ctx);
       return false;
     }
     this.hasWork = true;
     const [setting, limit] = this.limit(advice.kind);
     if (around.scheduler.count(advice.kind) >= limit) {
-      this.rest(name, ['rest.schedule-limit', setting, limit], ctx);
+      this.traceIdle(name, ['rest.schedule-limit', setting, limit], ctx);
       return false;
     }
     const hasBegun = this.propose(advice, around, ctx);
@@ -202,13 +207,13 @@ export class Patrol {
   }
 
   /** Traces why a scheduler is idle. Rounds are frequent, so only a change of reason is traced. */
-  private rest(scheduler: string, reason: PdIdleReason, ctx: ActorContext): void {
-    if (reason[0] === 'rest.busy' || this.rests.get(scheduler) === reason[0]) return;
-    this.rests.set(scheduler, reason[0]);
+  private traceIdle(scheduler: string, reason: PdIdleReason, ctx: ActorContext): void {
+    if (reason[0] === 'rest.busy' || this.idleReasons.get(scheduler) === reason[0]) return;
+    this.idleReasons.set(scheduler, reason[0]);
     ctx.trace({ kind: 'pd.resting', pd: ctx.self, scheduler, reason });
   }
 
-  private propose(proposal: Proposal, around: Around, ctx: ActorContext): boolean {
+  private propose(proposal: Proposal, around: SchedulingContext, ctx: ActorContext): boolean {
     const { scheduler, world } = around;
     if (scheduler.count(proposal.kind) >= this.limit(proposal.kind)[1]) return false;
     const row = world.regions.table.byId(proposal.region);
@@ -240,7 +245,7 @@ export class Patrol {
 
   clone(): Patrol {
     const copy = new Patrol(this.picture.clone());
-    copy.rests = new Map(this.rests);
+    copy.idleReasons = new Map(this.idleReasons);
     copy.round = this.round;
     copy.running = this.running;
     copy.hasWork = this.hasWork;
@@ -249,8 +254,8 @@ export class Patrol {
   }
 
   /** Returns a new patrol for the next PD leader, with the persisted configuration `kept`. */
-  anew(kept: Schedule | null): Patrol {
-    const next = new Patrol(this.picture.anew(kept));
+  restarted(kept: Schedule | null): Patrol {
+    const next = new Patrol(this.picture.restarted(kept));
     next.round = this.round;
     return next;
   }

@@ -1,7 +1,7 @@
 import type { ZoneId } from '../../model/ids.ts';
 import type { Isolation, RulesByKeyRange } from '../../model/placement/rules.ts';
 import { defaultRule, isDefaultRule, leaderZoneRules } from '../../model/placement/rules.ts';
-import type { StoreFacts } from './store-book.ts';
+import type { StoreFacts } from './store-stats.ts';
 
 /** The immutable placement configuration of a cluster's replicas. */
 export interface Placement {

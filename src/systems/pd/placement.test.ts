@@ -24,43 +24,43 @@ function steps(of: Region, leader: number, changes: PeerChanges, barred: readonl
 
 describe('the steps of an operator', () => {
   it('add a voter as a learner first', () => {
-    expect(steps(region(1, 2, 3), 1, { come: [4], go: [] })).toEqual(['add-learner 4', 'promote 4']);
+    expect(steps(region(1, 2, 3), 1, { added: [4], removed: [] })).toEqual(['add-learner 4', 'promote 4']);
   });
 
   it('remove one voter of several at once, and lead it no more before', () => {
-    expect(steps(region(1, 2, 3), 1, { come: [], go: [3] })).toEqual(['remove 3']);
-    expect(steps(region(1, 2, 3), 1, { come: [], go: [1] })).toEqual(['transfer to 2', 'remove 1']);
+    expect(steps(region(1, 2, 3), 1, { added: [], removed: [3] })).toEqual(['remove 3']);
+    expect(steps(region(1, 2, 3), 1, { added: [], removed: [1] })).toEqual(['transfer to 2', 'remove 1']);
   });
 
   it('demote one of two voters before it goes', () => {
-    expect(steps(region(1, 2), 1, { come: [], go: [2] })).toEqual(['enter + -2', 'remove 2']);
+    expect(steps(region(1, 2), 1, { added: [], removed: [2] })).toEqual(['enter + -2', 'remove 2']);
   });
 
   it('move a follower through a joint state', () => {
-    expect(steps(region(1, 2, 3), 1, { come: [4], go: [3] })).toEqual([
+    expect(steps(region(1, 2, 3), 1, { added: [4], removed: [3] })).toEqual([
       ...['add-learner 4', 'enter +4 -3', 'leave-joint', 'remove 3'],
     ]);
   });
 
   it('hand the leader over to an old voter before its replica moves', () => {
-    expect(steps(region(1, 2, 3), 1, { come: [4], go: [1] })).toEqual([
+    expect(steps(region(1, 2, 3), 1, { added: [4], removed: [1] })).toEqual([
       ...['add-learner 4', 'transfer to 2', 'enter +4 -1', 'leave-joint', 'remove 1'],
     ]);
-    expect(steps(region(1, 2, 3), 1, { come: [4], go: [1] }, [2])[1]).toBe('transfer to 3');
+    expect(steps(region(1, 2, 3), 1, { added: [4], removed: [1] }, [2])[1]).toBe('transfer to 3');
   });
 
   it('let the newcomer lead within the joint state where nobody else can', () => {
-    expect(steps(region(1), 1, { come: [4], go: [1] })).toEqual([
+    expect(steps(region(1), 1, { added: [4], removed: [1] })).toEqual([
       ...['add-learner 4', 'enter +4 -1', 'transfer to 4', 'leave-joint', 'remove 1'],
     ]);
   });
 
   it('are none where nobody could lead', () => {
-    expect(steps(region(1, 2), 1, { come: [], go: [1] }, [2])).toEqual(['none']);
+    expect(steps(region(1, 2), 1, { added: [], removed: [1] }, [2])).toEqual(['none']);
   });
 
   it('move several replicas in one joint state', () => {
-    expect(steps(region(1, 2, 3), 1, { come: [4, 5], go: [2, 3] })).toEqual([
+    expect(steps(region(1, 2, 3), 1, { added: [4, 5], removed: [2, 3] })).toEqual([
       ...['add-learner 4', 'add-learner 5', 'enter +4 5 -2 3', 'leave-joint', 'remove 2', 'remove 3'],
     ]);
   });

@@ -2,7 +2,7 @@ import type { PeerId, StoreId } from '../../model/ids.ts';
 import type { Peer, Region } from '../../model/region.ts';
 import { isInJointConsensus, peerOnStore, staysVoter } from '../../model/region.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
-import type { Order, Placed, Step } from './msg.ts';
+import type { Order, PeerLocation, Step } from './msg.ts';
 
 /**
  * Plans replica changes as sequences of safe steps (pd: pkg/schedule/operator/builder.go):
@@ -51,10 +51,10 @@ export function newVoterOf(region: Region, step: Step | Order): StoreId | null {
   return step.type === 'change-peer' && step.change === 'promote' ? step.store : null;
 }
 
-/** The stores that gain a replica (`come`) and those that lose one (`go`). */
+/** The stores that gain a replica (`added`) and those that lose one (`removed`). */
 export interface PeerChanges {
-  readonly come: readonly StoreId[];
-  readonly go: readonly StoreId[];
+  readonly added: readonly StoreId[];
+  readonly removed: readonly StoreId[];
   /** True if the new replicas stay learners. */
   readonly learners?: boolean;
 }
@@ -62,11 +62,11 @@ export interface PeerChanges {
 export function changesOf(order: Order): PeerChanges {
   switch (order.type) {
     case 'add-peer':
-      return { come: [order.store], go: [], learners: order.learner === true };
+      return { added: [order.store], removed: [], learners: order.learner === true };
     case 'remove-peer':
-      return { come: [], go: [order.store] };
+      return { added: [], removed: [order.store] };
     case 'move-peer':
-      return { come: [order.to], go: [order.from] };
+      return { added: [order.to], removed: [order.from] };
   }
 }
 
@@ -74,21 +74,21 @@ export function changesOf(order: Order): PeerChanges {
 export function changesTowards(region: Region, like: Region): PeerChanges {
   const missing = (from: Region, other: Region): StoreId[] =>
     from.peers.map((peer) => peer.storeId).filter((store) => peerOnStore(other, store) === null);
-  return { come: missing(like, region), go: missing(region, like) };
+  return { added: missing(like, region), removed: missing(region, like) };
 }
 
 /** Returns the steps for the changes, with `ids` as the new peers' ids. Returns null if no replica could lead afterwards. */
 export function planChanges(
   region: Region,
   leader: StoreId,
-  { come, go, learners: asLearners = false }: PeerChanges,
+  { added, removed, learners: asLearners = false }: PeerChanges,
   ids: readonly PeerId[],
   mayLead: MayLead,
 ): readonly Step[] | null {
-  const leaving = go.flatMap((store) => peerOnStore(region, store) ?? []);
+  const leaving = removed.flatMap((store) => peerOnStore(region, store) ?? []);
   const demoted = leaving.filter(staysVoter);
   const learners = asLearners || (leaving.length > 0 && demoted.length === 0);
-  const arriving = come.map((store, i): Placed => ({ peer: ids[i] ?? 0, store }));
+  const arriving = added.map((store, i): PeerLocation => ({ peer: ids[i] ?? 0, store }));
   const adds = arriving.map(({ peer, store }): Step => {
     return { type: 'change-peer', change: 'add-learner', store, peer };
   });
@@ -101,19 +101,19 @@ export function planChanges(
 
   const staying = region.peers.filter((peer) => staysVoter(peer) && !leaving.includes(peer));
   const old = staying.map((peer) => peer.storeId);
-  const heir = heirOf(old, promoted, leader, mayLead);
-  if (heir === null) return null;
+  const candidate = nextLeaderOf(old, promoted, leader, mayLead);
+  if (candidate === null) return null;
   const transfer: Step[] =
-    heir === leader ? [] : [{ type: 'transfer-leader', toStore: heir, awayFrom: leader }];
-  const first = old.includes(heir) ? transfer : [];
-  const within = old.includes(heir) ? [] : transfer;
+    candidate === leader ? [] : [{ type: 'transfer-leader', toStore: candidate, awayFrom: leader }];
+  const first = old.includes(candidate) ? transfer : [];
+  const within = old.includes(candidate) ? [] : transfer;
 
   const [only] = promoted;
   if (demoted.length === 0 && promoted.length === 1 && only !== undefined)
     return [...adds, { type: 'change-peer', change: 'promote', ...only }, ...first, ...removes];
   // If at least two voters stay, one voter is removed directly, without being demoted first (tikv/pd#4411).
   if (promoted.length === 0 && demoted.length === 1 && staying.length > 1) return [...first, ...removes];
-  const demote = demoted.map(({ id, storeId }): Placed => ({ peer: id, store: storeId }));
+  const demote = demoted.map(({ id, storeId }): PeerLocation => ({ peer: id, store: storeId }));
   const enter: Step = { type: 'enter-joint', promote: promoted, demote };
   // A single change needs no joint state.
   const leave: Step[] = promoted.length + demote.length === 1 ? [] : [{ type: 'leave-joint' }];
@@ -121,24 +121,24 @@ export function planChanges(
 }
 
 /** Chooses the leader after the change: the current one if possible, else an old voter, else a new one. Ties go to the lowest store id. */
-function heirOf(
+function nextLeaderOf(
   old: readonly StoreId[],
-  promoted: readonly Placed[],
+  promoted: readonly PeerLocation[],
   leader: StoreId,
   mayLead: MayLead,
 ): StoreId | null {
   if (old.includes(leader) && mayLead(leader)) return leader;
   const inOrder = (stores: readonly StoreId[]): StoreId[] => stores.filter(mayLead).sort((a, b) => a - b);
-  const [heir] = [...inOrder(old), ...inOrder(promoted.map(({ store }) => store))];
+  const [candidate] = [...inOrder(old), ...inOrder(promoted.map(({ store }) => store))];
   // If no other store may lead, a leader that remains a voter keeps leading, even though PD would prefer another.
-  return heir ?? (old.includes(leader) ? leader : null);
+  return candidate ?? (old.includes(leader) ? leader : null);
 }
 
 /** Returns the steps that take a Region out of a joint state in which a PD restart or a cancelled operator left it. */
-export function planLeave(region: Region, turn: number): readonly Step[] {
+export function planLeave(region: Region, attempt: number): readonly Step[] {
   const demoting = region.peers.find((peer) => peer.role === 'demoting');
   if (demoting === undefined) return [{ type: 'leave-joint' }];
-  const toStore = otherVoter(region, demoting, turn);
+  const toStore = otherVoter(region, demoting, attempt);
   return [
     { type: 'transfer-leader', toStore, awayFrom: demoting.storeId },
     { type: 'leave-joint' },
@@ -147,9 +147,9 @@ export function planLeave(region: Region, turn: number): readonly Step[] {
 }
 
 /** Picks a voter other than `not`. Each attempt picks a different one, so that a store that is down cannot block progress forever. */
-function otherVoter(region: Region, not: Peer, turn: number): StoreId {
+function otherVoter(region: Region, not: Peer, attempt: number): StoreId {
   const others = region.peers.filter((peer) => peer.id !== not.id && staysVoter(peer));
-  return others[turn % Math.max(1, others.length)]?.storeId ?? 0;
+  return others[attempt % Math.max(1, others.length)]?.storeId ?? 0;
 }
 
 /** Returns the store that gains a peer and the store that loses one. Either may be null. */

@@ -37,9 +37,9 @@ export class ReaderService {
 
   /** Returns the newest safe point announced at least `gcNoticeUs` ago. By now every reader has learned of it or has stopped reading. */
   safePointForStores(nowUs: number): Ts {
-    const at = this.announced.findLastIndex(({ atUs }) => atUs + this.gcNoticeUs <= nowUs);
-    if (at < 0) return TS_ZERO;
-    this.announced = this.announced.slice(at);
+    const index = this.announced.findLastIndex(({ atUs }) => atUs + this.gcNoticeUs <= nowUs);
+    if (index < 0) return TS_ZERO;
+    this.announced = this.announced.slice(index);
     return this.announced[0]?.ts ?? TS_ZERO;
   }
 

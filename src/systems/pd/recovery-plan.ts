@@ -51,7 +51,7 @@ export function planOf(peers: readonly Survivor[], failed: readonly StoreId[]): 
   const unforced = (regions: readonly Region[]) =>
     regions.filter((region) => !members(region).some(({ forced }) => forced));
   const bestOf = (region: Region) =>
-    members(region).reduce((best, peer) => (hasMore(peer, best) ? peer : best));
+    members(region).reduce((best, peer) => (isBetterLeader(peer, best) ? peer : best));
   const columnar = unforced(lost)
     .map(bestOf)
     .filter(({ onTiFlash }) => onTiFlash);
@@ -74,11 +74,13 @@ export function planOf(peers: readonly Survivor[], failed: readonly StoreId[]): 
     const current = newest.byId(peer.region.id)?.region;
     if (canElect(peer.region) || (current !== undefined && isMember(peer, current))) return false;
     // Keep the replica if its store has yet to apply a merge or a snapshot that will absorb it.
-    const heir = newest.find(peer.region.startKey)?.region;
+    const successor = newest.find(peer.region.startKey)?.region;
     return (
-      heir === undefined ||
-      !rangeCovers(heir, peer.region) ||
-      !members(heir).some(({ store, region }) => store === peer.store && !rangeCovers(region, peer.region))
+      successor === undefined ||
+      !rangeCovers(successor, peer.region) ||
+      !members(successor).some(
+        ({ store, region }) => store === peer.store && !rangeCovers(region, peer.region),
+      )
     );
   };
   const obsolete = peers.filter(isObsolete);
@@ -115,7 +117,7 @@ function isMember({ store, peer }: Survivor, region: Region): boolean {
  * True if `a` is a better force leader than `b`, as in PD's `isRaftStale`. It prefers, in order: the higher term, the longer log, the
  * higher commit index, TiKV over TiFlash, and a voter over a learner.
  */
-function hasMore(a: Survivor, b: Survivor): boolean {
+function isBetterLeader(a: Survivor, b: Survivor): boolean {
   const votes = ({ region, peer }: Survivor) =>
     region.peers.some((each) => each.id === peer && staysVoter(each)) ? 1 : 0;
   const engine = Number(b.onTiFlash) - Number(a.onTiFlash);

@@ -9,10 +9,10 @@ import type { Advice, ClusterInfo, Member, Proposal } from './cluster-info.ts';
 import { canLead, isHealthy, isProposal, sizeOf, takesReplicas } from './cluster-info.ts';
 import type { Order } from './msg.ts';
 import type { RegionRow } from './operators.ts';
-import type { StoreFacts } from './store-book.ts';
+import type { StoreFacts } from './store-stats.ts';
 
 /** The fits in which the checker found nothing wrong. The result has the same inputs as the fit, so it holds while the fit is cached. */
-const CONTENT = new WeakSet<RegionFit<Member>>();
+const SATISFIED_FITS = new WeakSet<RegionFit<Member>>();
 
 /** The inputs shared by all checks of one Region. */
 interface Check {
@@ -36,7 +36,7 @@ export function checkRules(row: RegionRow, info: ClusterInfo): Advice {
   if (splitKeys.length > 0)
     return propose(row, { type: 'split', splitKeys }, ['operator.split-by-rule', region.id]);
   const fit = info.fit(row);
-  if (CONTENT.has(fit)) return ['rest.nothing-wrong'];
+  if (SATISFIED_FITS.has(fit)) return ['rest.nothing-wrong'];
   const others = info.stores.filter(
     (each) =>
       each.state !== 'down' &&
@@ -48,7 +48,7 @@ export function checkRules(row: RegionRow, info: ClusterInfo): Advice {
   const stores = others.filter((each) => !full.includes(each));
   const advice = checkFit({ row, info, fit, stores });
   // Do not cache the result while a store is full: it may have room later, and isolate a replica better.
-  if (advice === null && full.length === 0) CONTENT.add(fit);
+  if (advice === null && full.length === 0) SATISFIED_FITS.add(fit);
   if (advice === null || !lacksStore(advice)) return advice ?? ['rest.nothing-wrong'];
   const wanted = full.find((each) => !lacksStore(checkFit({ row, info, fit, stores: [...stores, each] })));
   return wanted === undefined ? advice : ['rest.low-space', region.id, wanted.store];
@@ -131,8 +131,9 @@ function checkOrphans(check: Check): Advice | null {
   const { fits, orphans } = fit;
   const last = orphans.at(-1);
   if (last === undefined) return null;
-  const isWell = ({ state, pending }: Member): boolean => state === 'up' && !pending;
-  if (fits.every((own) => isRuleSatisfied(own) && own.replicas.every(isWell))) return remove(check, last);
+  const isHealthyMember = ({ state, pending }: Member): boolean => state === 'up' && !pending;
+  if (fits.every((own) => isRuleSatisfied(own) && own.replicas.every(isHealthyMember)))
+    return remove(check, last);
   // An operator that was cancelled halfway may have left a learner that can replace the unreachable replica.
   const silent = fits
     .flatMap(({ replicas }) => replicas)
@@ -231,8 +232,8 @@ function checkRoles({ row, info }: Check, { rule, wrongRole }: RuleFit<Member>):
   if (rule.role === 'leader')
     return canLead(info, row, store) ? transfer(store) : ['rest.cannot-lead', region.id, store];
   if (wrong.role === 'leader') {
-    const heir = region.peers.find(({ storeId }) => canLead(info, row, storeId));
-    return heir === undefined ? ['rest.no-heir', region.id] : transfer(heir.storeId);
+    const candidate = region.peers.find(({ storeId }) => canLead(info, row, storeId));
+    return candidate === undefined ? ['rest.no-heir', region.id] : transfer(candidate.storeId);
   }
   const step = { type: 'enter-joint', promote: [], demote: [{ peer, store }] } as const;
   return propose(row, step, ['operator.demote-voter', region.id, store]);

@@ -10,7 +10,7 @@ import type { ActorContext } from '../../sim/actor.ts';
 import type { Proposal } from './cluster-info.ts';
 import type { IdAllocator } from './id-allocator.ts';
 import type { AdminRequest, Order, OperatorStep, OperatorStepFailed, Step } from './msg.ts';
-import { occupied, OperatorBook } from './operator-book.ts';
+import { occupied, OperatorTable } from './operator-table.ts';
 import { progress, refusal, requested } from './operators.ts';
 import type { Operator, OperatorKind, RegionRow } from './operators.ts';
 import { changesOf, changesTowards, isOrder, newVoterOf, planChanges, planLeave } from './placement.ts';
@@ -37,10 +37,13 @@ const SLOW_STEP_BYTES = 10 * MIB;
  * Transient failures, after which PD retries a step of its own operators until the step times out. For example, a newly elected leader has
  * had no response from its followers yet, and assumes that they all need a snapshot.
  */
-const PASSING: readonly CancelStatement[0][] = ['cancel.not-leader', 'cancel.voters-need-snapshot'];
+const TRANSIENT_FAILURES: readonly CancelStatement[0][] = [
+  'cancel.not-leader',
+  'cancel.voters-need-snapshot',
+];
 
 /** The other parts of PD that the operator scheduler uses. */
-export interface SchedulerWorld {
+export interface OperatorContext {
   readonly regions: RegionService;
   readonly ids: IdAllocator;
   /** True if the joint state checker is enabled and no unsafe recovery is in progress. */
@@ -69,40 +72,40 @@ export interface SchedulerWorld {
  * Operators live in memory, as in PD: a restart forgets them.
  */
 export class Scheduler {
-  private book: OperatorBook;
+  private table: OperatorTable;
   private lastId: number;
   private readonly timeoutUs: number;
 
-  constructor(timeoutUs: number, book = new OperatorBook(), lastId = 0) {
+  constructor(timeoutUs: number, table = new OperatorTable(), lastId = 0) {
     this.timeoutUs = timeoutUs;
-    this.book = book;
+    this.table = table;
     this.lastId = lastId;
   }
 
   /** Returns the running operators, in order of creation. */
   operators(): readonly Operator[] {
-    return this.book.all();
+    return this.table.all();
   }
 
   /** The number of running operators. */
   get running(): number {
-    return this.book.size;
+    return this.table.size;
   }
 
   /** Returns why the request would be refused now, or null if it would be accepted. */
   refusal(
     region: RegionId,
     step: Step | Order,
-    world: SchedulerWorld,
+    world: OperatorContext,
     priority: Priority = PRIORITY.urgent,
   ): RefusalStatement | null {
     const involved = step.type === 'merge' ? [region, step.target.id] : [region];
     for (const id of involved) {
-      const busy = this.book.of(id);
+      const busy = this.table.of(id);
       if (busy !== null && this.isBusy(id, priority)) return ['no.region-busy', id, busy.says];
     }
     if (isOrder(step)) {
-      const gone = changesOf(step).come.find((store) => world.isGone(store));
+      const gone = changesOf(step).added.find((store) => world.isGone(store));
       if (gone !== undefined) return ['no.store-gone', gone];
     }
     const row = world.regions.table.byId(region);
@@ -113,17 +116,17 @@ export class Scheduler {
 
   /** True if the Region has an operator that one of `priority` would not replace. */
   isBusy(region: RegionId, priority: Priority = PRIORITY.medium): boolean {
-    const operator = this.book.of(region);
+    const operator = this.table.of(region);
     return operator !== null && priorityOf(operator.says) >= priority;
   }
 
   /** Counts the running operators of one kind. */
   count(kind: OperatorKind): number {
-    return this.book.all().filter((operator) => operator.kind === kind).length;
+    return this.table.all().filter((operator) => operator.kind === kind).length;
   }
 
   /** Starts the operator that a checker or scheduler proposes. Returns false if it cannot start. */
-  propose(proposal: Proposal, world: SchedulerWorld, ctx: ActorContext): boolean {
+  propose(proposal: Proposal, world: OperatorContext, ctx: ActorContext): boolean {
     const { region, step, says, kind } = proposal;
     const row = world.regions.table.byId(region);
     if (row === null || this.refusal(region, step, world, priorityOf(says)) !== null) return false;
@@ -136,11 +139,11 @@ export class Scheduler {
   }
 
   onRemove(region: RegionId, ctx: ActorContext): void {
-    const operator = this.book.of(region);
+    const operator = this.table.of(region);
     if (operator !== null) this.cancel(operator, ['cancel.removed-by-hand'], ctx);
   }
 
-  onAdmin(request: AdminRequest, world: SchedulerWorld, ctx: ActorContext): void {
+  onAdmin(request: AdminRequest, world: OperatorContext, ctx: ActorContext): void {
     const id = ++this.lastId;
     const { region } = request;
     const says = requested(region, request.step);
@@ -159,24 +162,24 @@ export class Scheduler {
   private begin(
     { id, kind, origin, says }: Omit<Operator, 'step' | 'then'>,
     steps: readonly Step[],
-    world: SchedulerWorld,
+    world: OperatorContext,
     ctx: ActorContext,
   ): void {
     const [step, ...then] = steps;
     if (step === undefined) return;
     const operator: Operator = { id, kind, origin, step, then, says };
     for (const region of occupied(operator)) {
-      const lesser = this.book.of(region);
+      const lesser = this.table.of(region);
       if (lesser !== null) this.cancel(lesser, ['cancel.replaced', id], ctx);
     }
-    this.book.add(operator);
+    this.table.add(operator);
     ctx.trace({ kind: 'pd.operator-created', pd: ctx.self, operator: id, region: origin.id, says });
-    this.watch(operator, world, ctx);
+    this.setStepTimeout(operator, world, ctx);
     this.onRegion(origin.id, world, ctx);
   }
 
   /** Sets the timeout of the operator's current step. */
-  private watch(operator: Operator, world: SchedulerWorld, ctx: ActorContext): void {
+  private setStepTimeout(operator: Operator, world: OperatorContext, ctx: ActorContext): void {
     const { id, kind, origin, step, then } = operator;
     const timer: OperatorTimer = { kind: 'pd.operator-timeout', operator: id, left: then.length };
     const movesData =
@@ -187,8 +190,8 @@ export class Scheduler {
   }
 
   /** Handles a new report of a Region: advances, finishes or cancels its operator, or sends the current step again. */
-  onRegion(region: RegionId, world: SchedulerWorld, ctx: ActorContext): void {
-    let operator: Operator | null = this.book.of(region);
+  onRegion(region: RegionId, world: OperatorContext, ctx: ActorContext): void {
+    let operator: Operator | null = this.table.of(region);
     if (operator === null) {
       this.checkJoint(region, world, ctx);
       return;
@@ -203,8 +206,8 @@ export class Scheduler {
         return;
       }
       operator = { ...operator, origin: row.region, step, then };
-      this.book.replace(operator);
-      this.watch(operator, world, ctx);
+      this.table.replace(operator);
+      this.setStepTimeout(operator, world, ctx);
       now = progress(operator, world.regions.table);
     }
     if (now.state === 'cancelled') this.cancel(operator, now.reason, ctx);
@@ -212,7 +215,7 @@ export class Scheduler {
   }
 
   /** Starts an operator to leave the joint state, for a Region that is in one and has no operator (PD's joint state checker). */
-  private checkJoint(region: RegionId, world: SchedulerWorld, ctx: ActorContext): void {
+  private checkJoint(region: RegionId, world: OperatorContext, ctx: ActorContext): void {
     const row = world.regions.table.byId(region);
     if (!world.leavesJointStates || row === null || row.leaderStore === 0 || !isInJointConsensus(row.region))
       return;
@@ -223,25 +226,25 @@ export class Scheduler {
   }
 
   onStepFailed(failed: OperatorStepFailed, ctx: ActorContext): void {
-    const operator = this.book.get(failed.operator);
+    const operator = this.table.get(failed.operator);
     if (operator === null) return;
-    if (PASSING.includes(failed.reason[0]) && operator.kind !== 'admin') return;
+    if (TRANSIENT_FAILURES.includes(failed.reason[0]) && operator.kind !== 'admin') return;
     this.cancel(operator, failed.reason, ctx);
   }
 
   onTimeout(timer: OperatorTimer, ctx: ActorContext): void {
-    const operator = this.book.get(timer.operator);
+    const operator = this.table.get(timer.operator);
     if (operator !== null && operator.then.length === timer.left)
       this.cancel(operator, ['cancel.timed-out'], ctx);
   }
 
   clone(): Scheduler {
-    return new Scheduler(this.timeoutUs, this.book.clone(), this.lastId);
+    return new Scheduler(this.timeoutUs, this.table.clone(), this.lastId);
   }
 
   /** Returns the scheduler of a restarted PD, which has no operators and does not reuse their ids. */
   afterCrash(): Scheduler {
-    return new Scheduler(this.timeoutUs, new OperatorBook(), this.lastId);
+    return new Scheduler(this.timeoutUs, new OperatorTable(), this.lastId);
   }
 
   /**
@@ -250,7 +253,7 @@ export class Scheduler {
   private planned(
     step: Step | Order,
     row: RegionRow,
-    world: SchedulerWorld,
+    world: OperatorContext,
   ): readonly Step[] | CancelStatement {
     if (isOrder(step)) return this.changed(row, changesOf(step), world);
     if (step.type === 'merge') {
@@ -270,10 +273,10 @@ export class Scheduler {
   private changed(
     { region, leaderStore }: RegionRow,
     changes: PeerChanges,
-    world: SchedulerWorld,
+    world: OperatorContext,
   ): readonly Step[] | CancelStatement {
     const ids: PeerId[] = [];
-    for (const _ of changes.come) {
+    for (const _ of changes.added) {
       const peer = world.ids.allocatePeer();
       if (peer === null) return ['cancel.no-peer-id'];
       ids.push(peer);
@@ -286,7 +289,7 @@ export class Scheduler {
   }
 
   /** Sends the current step to the Region's leader. Sends nothing once the epoch has changed, as it does when a merge is prepared. */
-  private push(operator: Operator, world: SchedulerWorld, ctx: ActorContext): void {
+  private push(operator: Operator, world: OperatorContext, ctx: ActorContext): void {
     const row = world.regions.table.byId(operator.origin.id);
     if (row === null || row.leaderStore === 0 || !sameEpoch(row.region.epoch, operator.origin.epoch)) return;
     const process = world.processOf(row.leaderStore);
@@ -303,13 +306,13 @@ export class Scheduler {
   }
 
   private finish(operator: Operator, ctx: ActorContext): void {
-    this.book.remove(operator);
+    this.table.remove(operator);
     const { id, origin, says } = operator;
     ctx.trace({ kind: 'pd.operator-finished', pd: ctx.self, operator: id, region: origin.id, says });
   }
 
   private cancel(operator: Operator, reason: CancelStatement, ctx: ActorContext): void {
-    this.book.remove(operator);
+    this.table.remove(operator);
     const { id, origin, says } = operator;
     ctx.trace({
       kind: 'pd.operator-cancelled',

@@ -7,7 +7,7 @@ import type { OperatorStatement } from '../../model/words/operators.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { PdIdleReason } from '../../model/words/pd-idle.ts';
 import { stateOf, touchesLeaving } from './cluster-info.ts';
-import type { Known, PdDisk } from './disk.ts';
+import type { InitialClusterState, PdDisk } from './disk.ts';
 import { slowStoreAfter } from './evict-leaders.ts';
 import { IdAllocator, type IdRange } from './id-allocator.ts';
 import type { Order, RegionRoute, Step } from './msg.ts';
@@ -15,17 +15,17 @@ import { idleCheckers, idleSchedulers, obstacleOf, stalledStores } from './idle.
 import type { Idle, Stalled } from './idle.ts';
 import type { RegionRow } from './operators.ts';
 import { Patrol } from './patrol.ts';
-import { Picture } from './picture.ts';
-import type { Around } from './picture.ts';
+import { SchedulingState } from './scheduling-state.ts';
+import type { SchedulingContext } from './scheduling-state.ts';
 import type { Placement } from './placement-rules.ts';
 import { BY_ZONE, followsMaxReplicas } from './placement-rules.ts';
 import { RegionService } from './region-service.ts';
 import { Scheduler } from './scheduler.ts';
-import type { SchedulerWorld } from './scheduler.ts';
+import type { OperatorContext } from './scheduler.ts';
 import { STATES, StoreRegistry } from './store-registry.ts';
-import type { StoreStanding } from './store-registry.ts';
+import type { StoreStatus } from './store-registry.ts';
 import type { UnsafeRecovery } from './unsafe-recovery.ts';
-import type { DownTimer } from './store-book.ts';
+import type { DownTimer } from './store-stats.ts';
 
 /** PD's own settings, and what it learns from its stores: the size at which they split Regions. */
 export type PdSettings = Pick<SystemConfig, 'pd'> & {
@@ -60,17 +60,22 @@ export class PdState {
   }
 
   static first({ pd, store, placement = BY_ZONE, reservedRegionIds }: PdSettings, disk: PdDisk): PdState {
-    const patrol = new Patrol(new Picture(pd, store?.regionSplitBytes ?? 0, placement));
+    const patrol = new Patrol(new SchedulingState(pd, store?.regionSplitBytes ?? 0, placement));
     return new PdState(disk, new Scheduler(pd.operatorTimeoutUs), patrol, reservedRegionIds);
   }
 
   /** Returns the state after a crash or an election. Operators are lost, and the Regions' leaders are learned again from heartbeats. */
-  anew(disk: PdDisk): PdState {
-    return new PdState(disk, this.scheduler.afterCrash(), this.patrol.anew(disk.schedule), this.ids.reserved);
+  restarted(disk: PdDisk): PdState {
+    return new PdState(
+      disk,
+      this.scheduler.afterCrash(),
+      this.patrol.restarted(disk.schedule),
+      this.ids.reserved,
+    );
   }
 
   /** Installs the Regions of a new cluster. `leaders[i]` is the store expected to lead `regions[i]`. */
-  bootstrap(regions: readonly Region[], leaders: readonly StoreId[], known?: Known): void {
+  bootstrap(regions: readonly Region[], leaders: readonly StoreId[], known?: InitialClusterState): void {
     if (known !== undefined)
       this.stores = new StoreRegistry(new Map(known.stores.map((each) => [each.store, each])));
     this.patrol.picture.replicas = known?.replicas ?? regions[0]?.peers.filter(staysVoter).length ?? 0;
@@ -102,12 +107,12 @@ export class PdState {
   }
 
   /** Returns the parts of PD that checkers and schedulers read. */
-  around(nowUs: number): Around {
+  schedulingContext(nowUs: number): SchedulingContext {
     return { scheduler: this.scheduler, records: this.stores.all(), world: this.world(nowUs) };
   }
 
   /** Returns the parts of PD that running operators need. */
-  world(nowUs: number): SchedulerWorld {
+  world(nowUs: number): OperatorContext {
     const { picture } = this.patrol;
     return {
       regions: this.regionService,
@@ -157,7 +162,7 @@ export class PdState {
   }
 
   /** Returns a store's state, eviction and labels in PD, or null if the store has not registered. */
-  storeStanding(store: StoreId): StoreStanding | null {
+  storeStatus(store: StoreId): StoreStatus | null {
     const record = this.stores.get(store);
     if (record === null) return null;
     const evicted = this.patrol.picture.withoutLeaders.includes(store);
@@ -187,7 +192,7 @@ export class PdState {
   unevictedSlowStore(nowUs: number): StoreId | null {
     const { picture } = this.patrol;
     if (picture.isOn('evict-slow-store')) return null;
-    const info = picture.info(this.around(nowUs), nowUs);
+    const info = picture.info(this.schedulingContext(nowUs), nowUs);
     const store = slowStoreAfter(null, info, nowUs)?.store ?? null;
     return info.regions.some(({ leaderStore }) => leaderStore === store) ? store : null;
   }
@@ -244,7 +249,7 @@ export class PdState {
    */
   hasWorkLeft(nowUs: number): boolean {
     const { picture } = this.patrol;
-    const info = picture.info(this.around(nowUs), nowUs);
+    const info = picture.info(this.schedulingContext(nowUs), nowUs);
     const needsRepair = (row: RegionRow): boolean =>
       row.region.peers.some(({ storeId }) => stateOf(info, storeId) === 'down') ||
       (row.leaderStore !== 0 && !areAllRulesSatisfied(info.fit(row)));
@@ -255,19 +260,19 @@ export class PdState {
 
   /** Returns the enabled schedulers that have nothing to propose now, each with its reason. */
   idle(nowUs: number): readonly Idle[] {
-    return idleSchedulers(this.patrol.picture, this.around(nowUs), nowUs);
+    return idleSchedulers(this.patrol.picture, this.schedulingContext(nowUs), nowUs);
   }
 
   /** Returns why the checkers propose nothing for a Region. */
   idleAbout(region: RegionId, nowUs: number): readonly Idle[] {
-    return idleCheckers(region, this.patrol.picture, this.around(nowUs), nowUs);
+    return idleCheckers(region, this.patrol.picture, this.schedulingContext(nowUs), nowUs);
   }
 
   obstacle(nowUs: number): PdIdleReason | null {
-    return obstacleOf(this.patrol.picture, this.around(nowUs), nowUs);
+    return obstacleOf(this.patrol.picture, this.schedulingContext(nowUs), nowUs);
   }
 
   stalled(nowUs: number): readonly Stalled[] {
-    return stalledStores(this.stores.offline, this.patrol.picture, this.around(nowUs), nowUs);
+    return stalledStores(this.stores.offline, this.patrol.picture, this.schedulingContext(nowUs), nowUs);
   }
 }

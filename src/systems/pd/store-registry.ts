@@ -11,7 +11,7 @@ import type { RegionRow } from './operators.ts';
 const STORE_BYTES = 64;
 
 /** An immutable record of the progress in emptying an Offline store. */
-export interface Emptying {
+export interface OfflineProgress {
   readonly store: StoreId;
   readonly replicas: number;
   /** The time at which the replica count last fell, or this PD leader first counted it (monotonic µs). */
@@ -27,7 +27,7 @@ export interface Emptying {
  */
 export class StoreRegistry {
   private readonly records: Map<StoreId, StoreRecord>;
-  private emptying = new Map<StoreId, Emptying>();
+  private emptying = new Map<StoreId, OfflineProgress>();
 
   constructor(records: ReadonlyMap<StoreId, StoreRecord>) {
     this.records = new Map(records);
@@ -60,7 +60,7 @@ export class StoreRegistry {
     return this.all().flatMap(({ store, failed }) => (failed === true ? [store] : []));
   }
 
-  get offline(): readonly Emptying[] {
+  get offline(): readonly OfflineProgress[] {
     return [...this.emptying.values()];
   }
 
@@ -76,7 +76,7 @@ export class StoreRegistry {
     const known = this.records.get(store);
     if (known?.failed === true) return;
     if (known !== undefined && known.process === process && (again === true || known.zone === zone)) return;
-    this.keep(
+    this.save(
       { ...known, store, process, zone, labels, disk, address, ...(learners === true ? { learners } : {}) },
       ctx,
     );
@@ -84,13 +84,13 @@ export class StoreRegistry {
 
   onHeartbeat(store: StoreId, ctx: ActorContext): void {
     const record = this.records.get(store);
-    if (record?.wasDown === true) this.keep({ ...record, wasDown: false }, ctx);
+    if (record?.wasDown === true) this.save({ ...record, wasDown: false }, ctx);
   }
 
   /** Handles pd-ctl `store label`: overrides the store's zone until the store restarts. */
   label(store: StoreId, zone: string, ctx: ActorContext): void {
     const record = this.records.get(store);
-    if (record !== undefined) this.keep({ ...record, zone }, ctx);
+    if (record !== undefined) this.save({ ...record, zone }, ctx);
   }
 
   /** Returns why a store cannot be taken out of service, or null if it can. */
@@ -115,7 +115,7 @@ export class StoreRegistry {
     if (record === undefined || record.leaving === 'tombstone') return;
     if ((record.leaving === 'offline') === leaving) return;
     const { leaving: _, ...stays } = record;
-    this.keep({ ...stays, isLifted: leaving, ...(leaving ? { leaving: 'offline' } : {}) }, ctx);
+    this.save({ ...stays, isLifted: leaving, ...(leaving ? { leaving: 'offline' } : {}) }, ctx);
     ctx.trace({ kind: 'pd.store-state', pd: ctx.self, store, state: leaving ? 'Offline' : 'Up' });
   }
 
@@ -126,14 +126,14 @@ export class StoreRegistry {
   dropOwnLimits(ctx: ActorContext): void {
     for (const record of this.all())
       if (record.limits !== undefined || record.isLifted === true)
-        this.keep({ ...record, limits: undefined, isLifted: false }, ctx);
+        this.save({ ...record, limits: undefined, isLifted: false }, ctx);
   }
 
   /** Makes a store Tombstone for an unsafe recovery, without waiting until it is empty. */
-  giveUp(store: StoreId, ctx: ActorContext): void {
+  markFailed(store: StoreId, ctx: ActorContext): void {
     const record = this.records.get(store);
     if (record === undefined || record.leaving === 'tombstone') return;
-    this.keep({ ...record, leaving: 'tombstone', failed: true }, ctx);
+    this.save({ ...record, leaving: 'tombstone', failed: true }, ctx);
     ctx.trace({ kind: 'pd.store-state', pd: ctx.self, store, state: 'Tombstone' });
   }
 
@@ -147,12 +147,12 @@ export class StoreRegistry {
       const sinceUs = before === undefined || replicas < before.replicas ? ctx.monotonicUs() : before.sinceUs;
       this.emptying.set(store, { store, replicas, sinceUs });
       if (replicas > 0) continue;
-      this.keep({ ...record, leaving: 'tombstone' }, ctx);
+      this.save({ ...record, leaving: 'tombstone' }, ctx);
       ctx.trace({ kind: 'pd.store-state', pd: ctx.self, store, state: 'Tombstone' });
     }
   }
 
-  private keep(record: StoreRecord, ctx: ActorContext): void {
+  private save(record: StoreRecord, ctx: ActorContext): void {
     this.records.set(record.store, record);
     if (record.leaving !== 'offline') this.emptying.delete(record.store);
     const work: PdWork = { kind: 'pd.save-store', record };
@@ -166,7 +166,7 @@ export class StoreRegistry {
   }
 }
 
-export interface StoreStanding {
+export interface StoreStatus {
   readonly state: 'Up' | 'Offline' | 'Tombstone';
   /** True if a scheduler evicts the store's leaders. */
   readonly evicted: boolean;

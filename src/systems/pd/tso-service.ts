@@ -22,7 +22,7 @@ interface Waiting {
 export interface TsoTimer {
   readonly kind: 'pd.tso-tick';
   /** The number of the leadership period that set this timer. A timer from an earlier period is ignored. */
-  readonly reign: number;
+  readonly leaderTerm: number;
 }
 
 /** Answers timestamp requests from an allocator whose window is on PD's disk. */
@@ -34,7 +34,7 @@ export class TsoService {
   private waiting: Waiting[] = [];
   /** The end of the leader's lease (monotonic µs), before which no other member can lead. `Infinity` if PD has one member. */
   leaseUntilUs = Infinity;
-  private reign = 0;
+  private leaderTerm = 0;
   private readonly rules: RuleSet;
 
   constructor(config: PdConfig, cluster: ClusterName, savedMs: number, rules: RuleSet) {
@@ -58,7 +58,7 @@ export class TsoService {
 
   /** Starts to serve as the new leader. `savedMs` is the window bound that earlier leaders saved. */
   start(savedMs: number, ctx: ActorContext): void {
-    this.reign++;
+    this.leaderTerm++;
     const boundMs = this.allocator.begin(ctx.wallMs(), savedMs);
     if (boundMs !== null) this.save(boundMs, ctx);
     this.arm(ctx);
@@ -73,7 +73,7 @@ export class TsoService {
   }
 
   onTick(timer: TsoTimer, leads: boolean, ctx: ActorContext): void {
-    if (timer.reign !== this.reign) return;
+    if (timer.leaderTerm !== this.leaderTerm) return;
     if (!leads) {
       this.allocator.strayTick(ctx.wallMs());
       return;
@@ -106,7 +106,7 @@ export class TsoService {
 
   clone(): TsoService {
     const copy = new TsoService(this.config, this.cluster, 0, this.rules);
-    copy.reign = this.reign;
+    copy.leaderTerm = this.leaderTerm;
     copy.leaseUntilUs = this.leaseUntilUs;
     copy.allocator = this.allocator.clone();
     copy.waiting = this.waiting.slice();
@@ -152,7 +152,7 @@ export class TsoService {
   }
 
   private arm(ctx: ActorContext): void {
-    const timer: TsoTimer = { kind: 'pd.tso-tick', reign: this.reign };
+    const timer: TsoTimer = { kind: 'pd.tso-tick', leaderTerm: this.leaderTerm };
     ctx.setTimer(this.config.tsoUpdateUs, timer);
   }
 

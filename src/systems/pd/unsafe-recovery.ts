@@ -12,7 +12,7 @@ import type { RegionService } from './region-service.ts';
 import type { StoreRegistry } from './store-registry.ts';
 
 /** The timeout of a recovery, in timeouts of an operator step. By default that gives PD's --timeout of 300 s. */
-const PATIENCE = 5;
+const TIMEOUT_STEPS = 5;
 
 /**
  * The state of an unsafe recovery. Regions that have permanently lost their quorum continue with the surviving replicas, and writes that
@@ -30,7 +30,7 @@ export interface UnsafeRecovery {
   /** The stores that this and all earlier recoveries removed. */
   readonly failed: readonly StoreId[];
   /** The surviving stores, all of which must report in each round. */
-  readonly living: readonly StoreId[];
+  readonly survivors: readonly StoreId[];
   readonly round: number;
   readonly roundBeganUs: number;
   readonly reports: ReadonlyMap<StoreId, readonly Survivor[]>;
@@ -38,7 +38,7 @@ export interface UnsafeRecovery {
 }
 
 /** The parts of PD that a recovery works with. */
-export interface Recovering {
+export interface RecoveryContext {
   readonly stores: StoreRegistry;
   readonly regions: RegionService;
   readonly ids: IdAllocator;
@@ -52,41 +52,41 @@ export function beginRecovery(
   ctx: ActorContext,
 ): UnsafeRecovery | null {
   ctx.trace({ kind: 'pd.unsafe-recovery', pd: ctx.self, says: ['recovery.begun', named.join(', ')], named });
-  for (const store of named) stores.giveUp(store, ctx);
+  for (const store of named) stores.markFailed(store, ctx);
   const { failed, living } = stores;
   if (living.length === 0) {
-    tell(['recovery.no-store'], ctx);
+    trace(['recovery.no-store'], ctx);
     return null;
   }
   const nowUs = ctx.monotonicUs();
-  const untilUs = nowUs + PATIENCE * config.operatorTimeoutUs;
-  return { named, failed, living, round: 1, roundBeganUs: nowUs, reports: new Map(), untilUs };
+  const untilUs = nowUs + TIMEOUT_STEPS * config.operatorTimeoutUs;
+  return { named, failed, survivors: living, round: 1, roundBeganUs: nowUs, reports: new Map(), untilUs };
 }
 
 /** Checks the recovery's deadline. Returns null if it has timed out. */
 export function onTick(recovery: UnsafeRecovery, config: PdConfig, ctx: ActorContext): UnsafeRecovery | null {
-  const { living, reports, roundBeganUs, untilUs } = recovery;
+  const { survivors, reports, roundBeganUs, untilUs } = recovery;
   const nowUs = ctx.monotonicUs();
   if (nowUs < untilUs) return recovery;
-  const silent = living.filter((store) => !reports.has(store)).join(', ');
+  const silent = survivors.filter((store) => !reports.has(store)).join(', ');
   const isOverdue = nowUs - roundBeganUs > config.storeDisconnectedUs;
-  tell(isOverdue ? ['recovery.no-report', silent] : ['recovery.timed-out'], ctx);
+  trace(isOverdue ? ['recovery.no-report', silent] : ['recovery.timed-out'], ctx);
   return null;
 }
 
 /** Handles a store's heartbeat by requesting its report. Returns null, which aborts the recovery, if the store was declared failed. */
-export function onHeard(
+export function onStoreHeartbeat(
   recovery: UnsafeRecovery,
   store: StoreId,
   stores: StoreRegistry,
   ctx: ActorContext,
 ): UnsafeRecovery | null {
-  const { named, failed, living, round, reports } = recovery;
+  const { named, failed, survivors, round, reports } = recovery;
   if (named.includes(store)) {
-    tell(['recovery.store-alive', store], ctx);
+    trace(['recovery.store-alive', store], ctx);
     return null;
   }
-  if (living.includes(store) && !reports.has(store))
+  if (survivors.includes(store) && !reports.has(store))
     send(store, { kind: 'pd.ask-peers', bytes: 16, round, failed }, stores, ctx);
   return recovery;
 }
@@ -95,25 +95,25 @@ export function onHeard(
 export function onReports(
   recovery: UnsafeRecovery,
   { store, round, peers }: PeerReports,
-  pd: Recovering,
+  pd: RecoveryContext,
   ctx: ActorContext,
 ): UnsafeRecovery | null {
   if (round !== recovery.round) return recovery;
-  const { living, failed } = recovery;
+  const { survivors, failed } = recovery;
   const reports = new Map(recovery.reports).set(
     store,
     peers.map((peer) => ({ ...peer, store, onTiFlash: isColumnar(store, pd.stores) })),
   );
-  if (living.some((each) => !reports.has(each))) return { ...recovery, reports };
+  if (survivors.some((each) => !reports.has(each))) return { ...recovery, reports };
   const plan = planOf(
-    living.flatMap((each) => reports.get(each) ?? []),
+    survivors.flatMap((each) => reports.get(each) ?? []),
     failed,
   );
   const regionsOf = (list: readonly Survivor[]) =>
     [...new Set(list.map(({ region }) => region.id))].join(', ');
   switch (plan.stage) {
     case 'force':
-      tell(['recovery.forced', regionsOf(plan.leaders)], ctx);
+      trace(['recovery.forced', regionsOf(plan.leaders)], ctx);
       for (const { store: to, region, absent } of plan.leaders) {
         const without = [...failed, ...absent];
         send(to, { kind: 'pd.force-leader', bytes: 64, region: region.id, without }, pd.stores, ctx);
@@ -121,7 +121,7 @@ export function onReports(
       break;
     case 'destroy-tiflash':
     case 'destroy':
-      tell(
+      trace(
         [
           plan.stage === 'destroy' ? 'recovery.destroyed' : 'recovery.tiflash-destroyed',
           regionsOf(plan.peers),
@@ -132,9 +132,9 @@ export function onReports(
         send(to, { kind: 'pd.destroy-peer', bytes: 32, region: region.id, peer }, pd.stores, ctx);
       break;
     case 'create': {
-      const hosts = living.filter((each) => !isColumnar(each, pd.stores));
+      const hosts = survivors.filter((each) => !isColumnar(each, pd.stores));
       if (hosts.length === 0) {
-        tell(['recovery.only-tiflash'], ctx);
+        trace(['recovery.only-tiflash'], ctx);
         return null;
       }
       create(plan.holes, hosts, pd, ctx);
@@ -146,10 +146,13 @@ export function onReports(
       // PD may remember epochs and terms that no survivor has reached, and would take their heartbeats for stale.
       pd.regions.reset(
         (region) => !survives(region, failed),
-        plan.regions.map(({ region, store: at, leads }) => ({ region, leaderStore: leads ? at : 0 })),
+        plan.regions.map(({ region, store: storeId, leads }) => ({
+          region,
+          leaderStore: leads ? storeId : 0,
+        })),
         ctx,
       );
-      tell(['recovery.finished'], ctx);
+      trace(['recovery.finished'], ctx);
       return null;
   }
   return { ...recovery, round: round + 1, roundBeganUs: ctx.monotonicUs(), reports: new Map() };
@@ -164,12 +167,12 @@ function isColumnar(store: StoreId, stores: StoreRegistry): boolean {
 function create(
   holes: readonly KeyRange[],
   hosts: readonly StoreId[],
-  pd: Recovering,
+  pd: RecoveryContext,
   ctx: ActorContext,
 ): void {
   const ids = pd.ids.allocate(holes.length, 1);
   if (ids === null) return;
-  tell(['recovery.created', holes.map(formatKeyRange).join(', ')], ctx);
+  trace(['recovery.created', holes.map(formatKeyRange).join(', ')], ctx);
   holes.forEach((hole, i) => {
     const storeId = hosts[i % hosts.length] ?? 0;
     // Real PD starts at version 1. Here, records of earlier Regions stay in PD's storage and would supersede that version.
@@ -188,6 +191,6 @@ function send(store: StoreId, order: RecoveryOrder, stores: StoreRegistry, ctx: 
   if (process !== null) ctx.send(process, order);
 }
 
-function tell(says: RecoveryStatement, ctx: ActorContext): void {
+function trace(says: RecoveryStatement, ctx: ActorContext): void {
   ctx.trace({ kind: 'pd.unsafe-recovery', pd: ctx.self, says });
 }

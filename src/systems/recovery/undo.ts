@@ -11,7 +11,7 @@ import type { RecoveryToolError } from '../../model/words/tools.ts';
 import type { ActorContext, Message } from '../../sim/actor.ts';
 import type { ScanRegionsResponse } from '../pd/msg.ts';
 import type { CaptureContext, CaptureTimer } from '../ticdc/capture-context.ts';
-import { Intake } from '../ticdc/intake.ts';
+import { StreamFlowControl } from '../ticdc/flow-control.ts';
 import { KvClient } from '../ticdc/kv-client.ts';
 import { LockResolver } from '../ticdc/lock-resolver.ts';
 import { Sorter } from '../ticdc/sorter.ts';
@@ -51,7 +51,7 @@ interface UndoState extends RewindState {
 export class Undo extends Rewind<UndoOptions, UndoState> {
   private kvClient: KvClient | null = null;
   private sorter = new Sorter();
-  private intake = new Intake();
+  private intake = new StreamFlowControl();
   private resolver = new LockResolver();
 
   constructor(options: UndoOptions) {

@@ -62,7 +62,7 @@ export class Bench {
   }
 
   /** What a store was sent since last asked. */
-  at(store: number): (RawWrite | RawGet)[] {
+  requestsTo(store: number): (RawWrite | RawGet)[] {
     this.note();
     return this.ctx.takeSent(`store-${store}`) as (RawWrite | RawGet)[];
   }
@@ -70,8 +70,8 @@ export class Bench {
   /** The oldest request to any store that was not looked at, with the store. */
   sent(): { store: number; request: RawWrite | RawGet } | null {
     this.note();
-    const at = this.ctx.sent.findIndex((entry) => entry.to !== 'pd-1');
-    const [entry] = at < 0 ? [] : this.ctx.sent.splice(at, 1);
+    const index = this.ctx.sent.findIndex((entry) => entry.to !== 'pd-1');
+    const [entry] = index < 0 ? [] : this.ctx.sent.splice(index, 1);
     if (entry === undefined) return null;
     return { store: Number(entry.to.slice('store-'.length)), request: entry.message as RawWrite | RawGet };
   }

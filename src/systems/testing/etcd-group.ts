@@ -42,7 +42,7 @@ class MemberHost implements Actor {
 }
 
 /** One answered request of a client, with what it knew before it asked. */
-export interface Told {
+export interface AnsweredRequest {
   readonly client: ProcessId;
   readonly askedAt: number;
   readonly answeredAt: number;
@@ -59,7 +59,7 @@ const THINK_US = 7_000;
  * It also watches everything, from member to member, without a gap.
  */
 export class EtcdUser implements Actor {
-  readonly told: Told[] = [];
+  readonly answered: AnsweredRequest[] = [];
   readonly seen: EtcdEvent[] = [];
   /** How often it was told that a member can do nothing, or lost its connection. */
   lost = 0;
@@ -106,7 +106,7 @@ export class EtcdUser implements Actor {
       const { request, askedAt } = this.open;
       this.open = null;
       this.waited(askedAt);
-      this.told.push({ client: this.process, askedAt, answeredAt: this.now(), request, response });
+      this.answered.push({ client: this.process, askedAt, answeredAt: this.now(), request, response });
       if (response.kind === 'etcd.range-response') this.learn(response.kvs);
       if (response.kind === 'etcd.txn-response') this.learn(response.ranges[0] ?? []);
       if (response.kind === 'etcd.grant-response') this.lease = response.lease;

@@ -3,31 +3,31 @@ import { must } from '../../base/assert.ts';
 import { Rng } from '../../base/rng.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { EtcdCompare, EtcdEvent, EtcdKeyValue } from '../etcd/msg.ts';
-import type { EtcdGroup, Told } from './etcd-group.ts';
+import type { EtcdGroup, AnsweredRequest } from './etcd-group.ts';
 import { ELECTION_US, etcdGroup, MEMBERS, TICK_US } from './etcd-group.ts';
 import { partOf } from '../../../tests/matrix.ts';
 
 /** What the keys are after each revision, by the events alone: the plain twin that answers are held against. */
 class Twin {
-  private readonly at: ReadonlyMap<string, EtcdKeyValue>[] = [new Map(), new Map()];
+  private readonly versions: ReadonlyMap<string, EtcdKeyValue>[] = [new Map(), new Map()];
 
   constructor(events: readonly EtcdEvent[]) {
     for (const { type, kv } of events) {
       const { modRevision } = kv;
-      while (this.at.length <= modRevision) this.at.push(new Map(this.at.at(-1)));
-      const keys = new Map(this.at[modRevision]);
+      while (this.versions.length <= modRevision) this.versions.push(new Map(this.versions.at(-1)));
+      const keys = new Map(this.versions[modRevision]);
       if (type === 'put') keys.set(kv.key, kv);
       else keys.delete(kv.key);
-      this.at[modRevision] = keys;
+      this.versions[modRevision] = keys;
     }
   }
 
   get revision(): number {
-    return this.at.length - 1;
+    return this.versions.length - 1;
   }
 
   keys(revision: number): ReadonlyMap<string, EtcdKeyValue> {
-    return must(this.at[revision], `revision ${revision}`);
+    return must(this.versions[revision], `revision ${revision}`);
   }
 
   holds(compare: EtcdCompare, revision: number): boolean {
@@ -37,11 +37,11 @@ class Twin {
 }
 
 /** Every answer is what the twin would have said at its revision, and no older than what anybody knew when it was asked for. */
-function hold(told: readonly Told[], twin: Twin): void {
-  const answers = told.toSorted((a, b) => a.answeredAt - b.answeredAt);
+function hold(answered: readonly AnsweredRequest[], twin: Twin): void {
+  const answers = answered.toSorted((a, b) => a.answeredAt - b.answeredAt);
   let known = 0;
   let next = 0;
-  for (const { request, response, askedAt } of told.toSorted((a, b) => a.askedAt - b.askedAt)) {
+  for (const { request, response, askedAt } of answered.toSorted((a, b) => a.askedAt - b.askedAt)) {
     for (; (answers[next]?.answeredAt ?? askedAt) < askedAt; next++) {
       const before = answers[next]?.response;
       if (before !== undefined && 'revision' in before) known = Math.max(known, before.revision);
@@ -73,7 +73,7 @@ function judge({ users }: EtcdGroup): Twin {
   for (const user of users) expect(user.seen).toEqual(events);
   const twin = new Twin(events);
   hold(
-    users.flatMap((user) => user.told),
+    users.flatMap((user) => user.answered),
     twin,
   );
   return twin;
@@ -124,9 +124,9 @@ describe('three members of etcd', () => {
       for (const member of MEMBERS) if (world.process(member).health === 'down') world.restart(member);
     });
     group.run(5_000_000);
-    const answered = users.map((user) => user.told.length);
+    const answered = users.map((user) => user.answered.length);
     group.run(1_000_000);
-    users.forEach((user, i) => expect(user.told.length).toBeGreaterThan((answered[i] ?? 0) + 20));
+    users.forEach((user, i) => expect(user.answered.length).toBeGreaterThan((answered[i] ?? 0) + 20));
     for (const user of users) user.asks = false;
     group.run(3_000_000);
     expect(judge(group).revision).toBeGreaterThan(100);
@@ -149,7 +149,7 @@ describe('three members of etcd', () => {
       for (const user of users) {
         expect(user.longestWaitUs).toBeLessThanOrEqual(TIMEOUT_US);
         // A wait counts only once it is over, so each must have been served again.
-        expect(user.told.at(-1)?.answeredAt).toBeGreaterThan(killedAt + TIMEOUT_US);
+        expect(user.answered.at(-1)?.answeredAt).toBeGreaterThan(killedAt + TIMEOUT_US);
         user.asks = false;
       }
       group.run(500_000);
@@ -174,13 +174,13 @@ describe('three members of etcd', () => {
       ]),
     );
     group.run(50_000);
-    const before = user.told.length;
+    const before = user.answered.length;
     // Less than the member takes to give up: its user stays with it.
     group.run(ELECTION_US);
-    expect(user.told.length).toBeLessThanOrEqual(before + 1);
+    expect(user.answered.length).toBeLessThanOrEqual(before + 1);
     world.external(() => world.healFault('cut'));
     group.run(3_000_000);
-    expect(user.told.length).toBeGreaterThan(before + 20);
+    expect(user.answered.length).toBeGreaterThan(before + 20);
     for (const each of users) each.asks = false;
     group.run(1_000_000);
     judge(group);
@@ -192,13 +192,13 @@ describe('three members of etcd', () => {
     group.run(500_000);
     world.external(() => ['pd-1', 'pd-2'].forEach((member) => world.kill(member)));
     group.run(3_000_000);
-    const before = users.map((user) => user.told.length);
+    const before = users.map((user) => user.answered.length);
     group.run(1_000_000);
-    expect(users.map((user) => user.told.length)).toEqual(before);
+    expect(users.map((user) => user.answered.length)).toEqual(before);
     expect(must(users[2], 'user').lost).toBeGreaterThan(0);
     world.external(() => world.restart('pd-1'));
     group.run(3_000_000);
-    users.forEach((user, i) => expect(user.told.length).toBeGreaterThan((before[i] ?? 0) + 20));
+    users.forEach((user, i) => expect(user.answered.length).toBeGreaterThan((before[i] ?? 0) + 20));
   });
 
   test('keep a lease through a change of leader, and end it when nobody renews it', () => {
@@ -227,7 +227,7 @@ describe('three members of etcd', () => {
     world.external(() => world.restart('pd-1'));
     group.run(2_000_000);
     const [user] = users;
-    expect(user?.told.length).toBeGreaterThan(50);
+    expect(user?.answered.length).toBeGreaterThan(50);
     must(user, 'user').asks = false;
     group.run(1_000_000);
     judge(group);

@@ -15,7 +15,7 @@ import type {
 } from './msg.ts';
 import { RedoWriter } from './redo/writer.ts';
 import { Table } from './table.ts';
-import type { Goal } from './table.ts';
+import type { PipelineSpec } from './table.ts';
 
 export const R_EPOCH_FILTER = 'R-EPOCH-FILTER';
 
@@ -56,12 +56,12 @@ export class Agent {
   constructor(
     readonly changefeed: ChangefeedId,
     readonly changefeedEpoch: number,
-    private readonly goal: Goal,
+    private readonly spec: PipelineSpec,
     context: CaptureContext | null,
   ) {
     this.processorEpoch = context === null ? 0 : context.ids.next();
-    this.durable = goal.redo === undefined ? TS_MAX : TS_ZERO;
-    this.log = goal.redo === undefined ? null : new RedoWriter(changefeed, goal.redo);
+    this.durable = spec.redo === undefined ? TS_MAX : TS_ZERO;
+    this.log = spec.redo === undefined ? null : new RedoWriter(changefeed, spec.redo);
     const initial = context?.env.tables;
     if (context === null || initial === undefined) return;
     this.puller = new JobPuller(`${changefeed}/ddl#${context.ids.next()}`, changefeed, { initial, jobs: [] });
@@ -111,7 +111,7 @@ export class Agent {
       this.allow(table, context);
     }
     for (const [span, task] of [...this.tasks]) {
-      if (!this.moveOn(task, context)) continue;
+      if (!this.advanceTask(task, context)) continue;
       this.tasks.delete(span);
       out.push(this.dispatchResponse(this.statusOf(span, context), context));
     }
@@ -171,7 +171,7 @@ export class Agent {
   }
 
   clone(): Agent {
-    const copy = new Agent(this.changefeed, this.changefeedEpoch, this.goal, null);
+    const copy = new Agent(this.changefeed, this.changefeedEpoch, this.spec, null);
     for (const [span, table] of this.tablesBySpan) copy.tablesBySpan.set(span, table.clone());
     copy.tasks = new Map(this.tasks);
     copy.inbox = this.inbox.slice();
@@ -233,7 +233,7 @@ export class Agent {
   }
 
   /** Advances a task by one step. Returns true if it is done, so that its result can be reported. */
-  private moveOn(task: Task, context: CaptureContext): boolean {
+  private advanceTask(task: Task, context: CaptureContext): boolean {
     const { span } = task;
     const table = this.tablesBySpan.get(span.id);
     if (task.action === 'remove') {
@@ -248,7 +248,7 @@ export class Agent {
         this.changefeed,
         span,
         task.checkpoint,
-        this.goal,
+        this.spec,
         context.ctx.monotonicUs(),
       );
       this.tablesBySpan.set(span.id, fresh);

@@ -15,7 +15,7 @@ export interface Member {
   readonly epoch: number;
   readonly tables: readonly TableStatus[];
   /** The time of the capture's last response, or of its discovery (µs on the owner's monotonic clock). */
-  readonly heardAtUs: number;
+  readonly lastResponseAtUs: number;
 }
 
 /**
@@ -46,12 +46,12 @@ export class CaptureManager {
     const newcomers: CaptureId[] = [];
     for (const { capture, process } of alive) {
       if (this.known.has(capture)) continue;
-      this.known.set(capture, { process, epoch: 0, tables: [], heardAtUs: nowUs });
+      this.known.set(capture, { process, epoch: 0, tables: [], lastResponseAtUs: nowUs });
       newcomers.push(capture);
     }
     for (const capture of [...this.known.keys()]) {
       if (alive.some((record) => record.capture === capture)) continue;
-      if (this.mustOutwait(capture, nowUs, context)) continue;
+      if (this.isInGracePeriod(capture, nowUs, context)) continue;
       this.known.delete(capture);
       this.lost.delete(capture);
       this.drained.delete(capture);
@@ -62,7 +62,7 @@ export class CaptureManager {
   onHeartbeatResponse({ capture, processorEpoch, tables, drained }: HeartbeatResponse, nowUs: number): void {
     const member = this.known.get(capture);
     if (member === undefined) return;
-    this.known.set(capture, { ...member, epoch: processorEpoch, tables, heardAtUs: nowUs });
+    this.known.set(capture, { ...member, epoch: processorEpoch, tables, lastResponseAtUs: nowUs });
     if (drained === true) this.drained.add(capture);
   }
 
@@ -84,9 +84,9 @@ export class CaptureManager {
   }
 
   /** Returns why a capture's state is unknown (it is gone or silent), or null while it responds. */
-  whyUnheard(capture: CaptureId, nowUs: number): ResolvedTsHoldReason | null {
+  whyUnresponsive(capture: CaptureId, nowUs: number): ResolvedTsHoldReason | null {
     if (this.lost.has(capture)) return ['held.capture-gone', capture];
-    const silentUs = nowUs - (this.known.get(capture)?.heardAtUs ?? nowUs);
+    const silentUs = nowUs - (this.known.get(capture)?.lastResponseAtUs ?? nowUs);
     return silentUs > SILENT_US ? ['held.capture-silent', capture, silentUs] : null;
   }
 
@@ -102,7 +102,7 @@ export class CaptureManager {
    * True while a capture whose lease has ended must keep its spans, which is for `captureRemoveTtlUs`. With R-FENCE in `leaseWait` mode it
    * is at least one lease TTL. The capture stops writing by its own clock, so by then all its writes are answered or lost.
    */
-  private mustOutwait(capture: CaptureId, nowUs: number, context: CaptureContext): boolean {
+  private isInGracePeriod(capture: CaptureId, nowUs: number, context: CaptureContext): boolean {
     const { sessionTtlUs, captureRemoveTtlUs, fence } = context.env.config.ticdc;
     const fenced = extraRuleOn(context.env.rules, R_FENCE) && fence === 'leaseWait';
     const since = this.lost.get(capture) ?? nowUs;

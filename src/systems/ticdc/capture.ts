@@ -9,12 +9,12 @@ import { PdMembers } from '../pd/msg.ts';
 import type { PdMessage } from '../pd/msg.ts';
 import type { CdcEventBatch, CdcResolved, TikvMessage } from '../tikv/msg.ts';
 import { Backpressure } from './backpressure.ts';
-import type { Outgoing } from './coordinator.ts';
+import type { OwnerMessage } from './coordinator.ts';
 import { Creation } from './creation.ts';
 import { campaign, CAMPAIGN_EVERY_US, ownedRevision, resign } from './election.ts';
 import { EtcdClient } from './etcd-client.ts';
 import { infoKey, ownerKey, type ChangefeedStatus } from './keys.ts';
-import { Intake } from './intake.ts';
+import { StreamFlowControl } from './flow-control.ts';
 import { IdSource, setTimer, type CaptureTimer, type Env, type CaptureContext } from './capture-context.ts';
 import { Mirror } from './mirror.ts';
 import type { AgentToOwner, ChangefeedSpec, ConsoleMessage, OwnerToAgent, TicdcMessage } from './msg.ts';
@@ -60,7 +60,7 @@ export class CaptureActor implements Actor {
   private drained = false;
   private processor = new Processor();
   private creation = new Creation([]);
-  private intake = new Intake();
+  private intake = new StreamFlowControl();
   private backpressure = new Backpressure();
   /** By process, the time until which nothing is sent to a capture whose connection broke. The owner and agents resend lost messages. */
   private peerRetryAtUs = new Map<ProcessId, number>();
@@ -74,7 +74,7 @@ export class CaptureActor implements Actor {
 
   start(ctx: ActorContext): void {
     if (this.incarnation === 0) this.creation = Creation.fromConfigured(this.options.changefeeds);
-    this.becomeFresh(ctx);
+    this.startIncarnation(ctx);
   }
 
   receive(from: ProcessId, message: Message, ctx: ActorContext): void {
@@ -84,7 +84,7 @@ export class CaptureActor implements Actor {
       case 'cdc.events':
       case 'cdc.resolved':
         if (!this.backpressure.holds(from, known, (id) => this.processor.hasRoom(id, context)))
-          this.takeIn(from, known, context);
+          this.consume(from, known, context);
         return;
       case 'pd.scan-regions-response':
         if (this.owner?.answer(from, known, context) !== true)
@@ -168,7 +168,7 @@ export class CaptureActor implements Actor {
           { kind, incarnation, table, id, ...(due === undefined ? {} : { due }) },
           context,
         );
-        if (kind === 'ticdc.sorter-flush') this.takeInWaiting(context);
+        if (kind === 'ticdc.sorter-flush') this.consumeQueued(context);
         return;
       default:
         unreachable(kind);
@@ -324,7 +324,7 @@ export class CaptureActor implements Actor {
 
   /* ---- identity and session ------------------------------------------------------------------------- */
 
-  private becomeFresh(ctx: ActorContext): void {
+  private startIncarnation(ctx: ActorContext): void {
     this.incarnation++;
     this.ids = IdSource.forIncarnation(this.incarnation, this.options.process);
     this.env = this.envOf(this.incarnation);
@@ -358,7 +358,7 @@ export class CaptureActor implements Actor {
     // The lease may still exist if only the responses were lost. Revoking it deletes its keys now, instead of after another TTL.
     if (this.session.lease !== 0) this.etcd.revoke(this.session.lease, context);
     this.etcdMembers.tryNext();
-    this.becomeFresh(context.ctx);
+    this.startIncarnation(context.ctx);
   }
 
   private becomeLive(context: CaptureContext): void {
@@ -444,7 +444,7 @@ export class CaptureActor implements Actor {
   private onEtcdRetry(context: CaptureContext): void {
     this.etcdRetrySet = false;
     if (!this.session.live) {
-      this.session.askAgain(this.etcd, context);
+      this.session.sendPhaseRequest(this.etcd, context);
       return;
     }
     this.session.onReconnect(this.etcd, context);
@@ -512,7 +512,7 @@ export class CaptureActor implements Actor {
 
   /** Sends messages between owner and agents. Those for this process are delivered directly, without the network. */
   private deliver(
-    outgoing: readonly (Outgoing | { readonly to: ProcessId; readonly message: AgentToOwner })[],
+    outgoing: readonly (OwnerMessage | { readonly to: ProcessId; readonly message: AgentToOwner })[],
     context: CaptureContext,
   ): void {
     for (const { to, message } of outgoing) {
@@ -529,16 +529,16 @@ export class CaptureActor implements Actor {
     }
   }
 
-  private takeIn(from: ProcessId, message: CdcEventBatch | CdcResolved, context: CaptureContext): void {
+  private consume(from: ProcessId, message: CdcEventBatch | CdcResolved, context: CaptureContext): void {
     this.intake.take(from, message.bytes, message.stream, context);
     if (message.kind === 'cdc.events') this.processor.onEvents(message, context);
     else this.processor.onResolved(message, context);
   }
 
-  private takeInWaiting(context: CaptureContext): void {
+  private consumeQueued(context: CaptureContext): void {
     const hasRoom = (id: ChangefeedId): boolean => this.processor.hasRoom(id, context);
     for (let next = this.backpressure.next(hasRoom); next !== null; next = this.backpressure.next(hasRoom))
-      this.takeIn(next.from, next.message, context);
+      this.consume(next.from, next.message, context);
   }
 
   /* ---- helpers ----------------------------------------------------------------------------------------------- */

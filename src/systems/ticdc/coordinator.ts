@@ -21,7 +21,7 @@ import type { OwnerWaits } from './waits.ts';
 
 const HEADER_BYTES = 64;
 
-export interface Outgoing {
+export interface OwnerMessage {
   readonly to: ProcessId;
   readonly message: OwnerToAgent;
 }
@@ -123,14 +123,14 @@ export class Coordinator {
   }
 
   /** Advances the changefeed's syncpoints, if it has any, based on its status in etcd. */
-  keepPoints(stored: ChangefeedStatus, context: CaptureContext): void {
+  tickSyncpoints(stored: ChangefeedStatus, context: CaptureContext): void {
     if (this.spec.syncpointIntervalUs === undefined) return;
     this.syncpoints ??= Syncpoints.from(this.spec, stored.checkpoint, context);
     this.syncpoints.tick(stored, context);
   }
 
   /** Runs one scheduling round, and returns the messages to send. `revision` is the newest etcd revision that this owner has seen. */
-  tick(alive: readonly CaptureRecord[], revision: number, context: CaptureContext): readonly Outgoing[] {
+  tick(alive: readonly CaptureRecord[], revision: number, context: CaptureContext): readonly OwnerMessage[] {
     const nowUs = context.ctx.monotonicUs();
     this.tickedAtUs = nowUs;
     const newcomers = this.captures.follow(alive, nowUs, context);
@@ -161,9 +161,9 @@ export class Coordinator {
     const span: ResolvedTsHoldReason = ['held.span', slowest.span.id];
     const holder = slowest.primary ?? slowest.secondary;
     if (holder === null) return [span, ['held.on-no-capture']];
-    const unheard = this.captures.whyUnheard(holder, this.tickedAtUs);
+    const unresponsive = this.captures.whyUnresponsive(holder, this.tickedAtUs);
     // The capture is gone or silent, so the reasons that it last reported are out of date.
-    if (unheard !== null) return [span, unheard];
+    if (unresponsive !== null) return [span, unresponsive];
     return [span, ['held.capture', holder], ...this.replication.blame(slowest.span.id)];
   }
 
@@ -274,8 +274,8 @@ export class Coordinator {
       : this.replication.logged(this.ddl, context);
   }
 
-  private dispatchMessages(revision: number): Outgoing[] {
-    const out: Outgoing[] = [];
+  private dispatchMessages(revision: number): OwnerMessage[] {
+    const out: OwnerMessage[] = [];
     for (const { to, span, action, secondary, checkpoint } of this.replication.takeDispatches()) {
       const member = this.captures.members.get(to);
       if (member === undefined) continue;

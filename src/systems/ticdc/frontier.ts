@@ -2,11 +2,11 @@ import { must } from '../../base/assert.ts';
 import type { KeyRange } from '../../model/region.ts';
 import { TS_MAX, TS_ZERO, type Ts } from '../../model/ts.ts';
 
-/** A piece of the key range, from `start` to the next node's start. `heapAt` is its index in the heap. */
+/** A piece of the key range, from `start` to the next node's start. `heapIndex` is its index in the heap. */
 interface Node {
   readonly start: string;
   ts: Ts;
-  heapAt: number;
+  heapIndex: number;
 }
 
 /**
@@ -22,21 +22,21 @@ export class SpanFrontier {
   private nodes: Node[] = [];
   private heap: Node[] = [];
   /** The number of pieces that have no timestamp yet. The frontier is valid only when it is 0 (R-FRONTIER-INIT). */
-  private silent: number;
+  private uninitializedPieces: number;
 
   constructor(
     private readonly range: KeyRange,
     initial: Ts,
   ) {
-    const node: Node = { start: range.startKey, ts: initial, heapAt: 0 };
+    const node: Node = { start: range.startKey, ts: initial, heapIndex: 0 };
     this.nodes.push(node);
     this.heap.push(node);
-    this.silent = initial === TS_ZERO ? 1 : 0;
+    this.uninitializedPieces = initial === TS_ZERO ? 1 : 0;
   }
 
   /** True if no piece is still at {@link TS_ZERO}. */
   get initialized(): boolean {
-    return this.silent === 0;
+    return this.uninitializedPieces === 0;
   }
 
   /** The smallest timestamp of any key. */
@@ -89,10 +89,10 @@ export class SpanFrontier {
 
   clone(): SpanFrontier {
     const copy = new SpanFrontier(this.range, TS_ZERO);
-    copy.silent = this.silent;
+    copy.uninitializedPieces = this.uninitializedPieces;
     copy.nodes = this.nodes.map((node) => ({ ...node }));
     copy.heap = new Array<Node>(copy.nodes.length);
-    for (const node of copy.nodes) copy.heap[node.heapAt] = node;
+    for (const node of copy.nodes) copy.heap[node.heapIndex] = node;
     return copy;
   }
 
@@ -115,17 +115,17 @@ export class SpanFrontier {
   /** Returns the index of the last piece that starts before `endKey`, but at least `first`. */
   private lastBefore(endKey: string, first: number): number {
     if (endKey === '') return this.nodes.length - 1;
-    const at = this.indexAtOrBefore(endKey);
-    return at > first && must(this.nodes[at], 'frontier piece').start === endKey ? at - 1 : at;
+    const index = this.indexAtOrBefore(endKey);
+    return index > first && must(this.nodes[index], 'frontier piece').start === endKey ? index - 1 : index;
   }
 
   /** Cuts piece `index` at `key`; the right part keeps its timestamp. Returns the right part's index. */
   private cut(index: number, key: string): number {
     const { ts } = must(this.nodes[index], 'frontier piece');
-    const right: Node = { start: key, ts, heapAt: this.heap.length };
+    const right: Node = { start: key, ts, heapIndex: this.heap.length };
     this.nodes.splice(index + 1, 0, right);
     this.heap.push(right);
-    if (ts === TS_ZERO) this.silent++;
+    if (ts === TS_ZERO) this.uninitializedPieces++;
     this.siftUp(right);
     return index + 1;
   }
@@ -133,19 +133,19 @@ export class SpanFrontier {
   private remove(index: number): void {
     const node = must(this.nodes[index], 'frontier piece');
     this.nodes.splice(index, 1);
-    if (node.ts === TS_ZERO) this.silent--;
+    if (node.ts === TS_ZERO) this.uninitializedPieces--;
     const last = must(this.heap.pop(), 'heap piece');
     if (last === node) return;
-    this.heap[node.heapAt] = last;
-    last.heapAt = node.heapAt;
+    this.heap[node.heapIndex] = last;
+    last.heapIndex = node.heapIndex;
     this.siftUp(last);
     this.siftDown(last);
   }
 
   private setTs(node: Node, ts: Ts): void {
     if (node.ts === ts) return;
-    if (node.ts === TS_ZERO) this.silent--;
-    if (ts === TS_ZERO) this.silent++;
+    if (node.ts === TS_ZERO) this.uninitializedPieces--;
+    if (ts === TS_ZERO) this.uninitializedPieces++;
     const rising = ts > node.ts;
     node.ts = ts;
     if (rising) this.siftDown(node);
@@ -153,8 +153,8 @@ export class SpanFrontier {
   }
 
   private siftUp(node: Node): void {
-    while (node.heapAt > 0) {
-      const parent = must(this.heap[(node.heapAt - 1) >> 1], 'heap piece');
+    while (node.heapIndex > 0) {
+      const parent = must(this.heap[(node.heapIndex - 1) >> 1], 'heap piece');
       if (!before(node, parent)) return;
       this.swap(node, parent);
     }
@@ -162,8 +162,8 @@ export class SpanFrontier {
 
   private siftDown(node: Node): void {
     for (;;) {
-      const left = this.heap[2 * node.heapAt + 1];
-      const right = this.heap[2 * node.heapAt + 2];
+      const left = this.heap[2 * node.heapIndex + 1];
+      const right = this.heap[2 * node.heapIndex + 2];
       if (left === undefined) return;
       const child = right !== undefined && before(right, left) ? right : left;
       if (!before(child, node)) return;
@@ -172,11 +172,11 @@ export class SpanFrontier {
   }
 
   private swap(a: Node, b: Node): void {
-    const at = a.heapAt;
-    a.heapAt = b.heapAt;
-    b.heapAt = at;
-    this.heap[a.heapAt] = a;
-    this.heap[b.heapAt] = b;
+    const found = a.heapIndex;
+    a.heapIndex = b.heapIndex;
+    b.heapIndex = found;
+    this.heap[a.heapIndex] = a;
+    this.heap[b.heapIndex] = b;
   }
 }
 

@@ -50,7 +50,7 @@ export class GcManager {
   private safePoint = TS_ZERO;
   private ensures = new Map<ChangefeedId, Ensure>();
   /** The changefeeds' own safe points that are to be released after the next update of the shared one. */
-  private covered: readonly string[] = [];
+  private toRelease: readonly string[] = [];
 
   /**
    * Sets the changefeed's own safe point, and returns the result so far. Repeated calls retry until PD responds, with the first `start`.
@@ -75,11 +75,11 @@ export class GcManager {
   }
 
   /** Schedules the release of a changefeed's own safe point once it runs or has failed. The shared safe point is updated first. */
-  settle(changefeed: ChangefeedId): void {
+  releaseOwnSafePoint(changefeed: ChangefeedId): void {
     const known = this.ensures.get(changefeed);
     if (known === undefined) return;
     this.ensures.delete(changefeed);
-    this.covered = [...this.covered, known.service];
+    this.toRelease = [...this.toRelease, known.service];
     this.updateAtUs = 0;
   }
 
@@ -94,8 +94,8 @@ export class GcManager {
     // Without any changefeed, the safe point is TS_MAX, which holds nothing back.
     this.asked = { id: context.ids.next(), ts: before(oldest) };
     this.ask(SERVICE, oldest, gcTtlUs, this.asked.id, context);
-    for (const service of this.covered) this.ask(service, TS_ZERO, 0, context.ids.next(), context);
-    this.covered = [];
+    for (const service of this.toRelease) this.ask(service, TS_ZERO, 0, context.ids.next(), context);
+    this.toRelease = [];
   }
 
   /** Handles PD's response. Returns the changefeed whose own safe point it is about, or null for any other response. */
@@ -138,7 +138,7 @@ export class GcManager {
     copy.blocksGc = this.blocksGc;
     copy.safePoint = this.safePoint;
     copy.ensures = new Map(this.ensures);
-    copy.covered = this.covered;
+    copy.toRelease = this.toRelease;
     return copy;
   }
 

@@ -10,7 +10,7 @@ import type { CaptureTimer, CaptureContext } from './capture-context.ts';
 import { KvClient } from './kv-client.ts';
 import { makeSpan } from './span.ts';
 import { Sorter } from './sorter.ts';
-import { kitOf } from './testing.ts';
+import { testContext } from './testing.ts';
 
 const START = composeTs(10, 0);
 
@@ -33,7 +33,7 @@ class ClientBench {
   ];
 
   constructor(off: readonly string[] = [], from = '', to = '') {
-    this.context = kitOf(this.ctx, CONFIG, off);
+    this.context = testContext(this.ctx, CONFIG, off);
     this.client = new KvClient('t', 'cf-1', makeSpan(from, to), START);
     this.client.start(this.context);
   }

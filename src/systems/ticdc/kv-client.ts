@@ -31,7 +31,7 @@ const FAILURE_EVERY_US = 100_000;
 const FAILURE_QUEUE_US = 50_000;
 
 /** The options that every subscription of a span sends in its register request. */
-export type Wishes = Pick<CdcRegister, 'ownStream' | 'filterLoop'>;
+export type SubscriptionOptions = Pick<CdcRegister, 'ownStream' | 'filterLoop'>;
 
 type Retry =
   | { readonly type: 'range'; readonly range: KeyRange }
@@ -70,7 +70,7 @@ export class KvClient {
     private readonly changefeed: ChangefeedId,
     private readonly span: Span,
     start: Ts,
-    private readonly wishes: Wishes = {},
+    private readonly subscriptionOptions: SubscriptionOptions = {},
   ) {
     this.range = {
       startKey: span.startKey === '' ? '' : encodeRawKey(span.startKey),
@@ -110,21 +110,21 @@ export class KvClient {
     this.stores.learn(message.stores);
     context.ctx.reaches('ticdc.region-page', message.routes.length);
     const { endKey } = scan.range;
-    let at = scan.range.startKey;
+    let cursor = scan.range.startKey;
     for (const { region, leaderStore } of message.routes) {
-      const rest = { startKey: at, endKey };
+      const rest = { startKey: cursor, endKey };
       if (!rangesOverlap(region, rest)) continue;
       // Skipping a gap in PD's response would lose changes, so ask again from the gap.
-      if (region.startKey > at) break;
-      const range = { startKey: at, endKey: smallerEnd(region.endKey, endKey) };
+      if (region.startKey > cursor) break;
+      const range = { startKey: cursor, endKey: smallerEnd(region.endKey, endKey) };
       if (leaderStore === 0)
         this.retryLater({ type: 'range', range }, context.env.config.ticdc.retryUs, context);
       else this.subscribe({ region, leaderStore, range: this.partOf(region) }, context);
-      at = range.endKey;
-      if (at === endKey) return true;
+      cursor = range.endKey;
+      if (cursor === endKey) return true;
     }
-    const rest = { startKey: at, endKey };
-    if (at === scan.range.startKey)
+    const rest = { startKey: cursor, endKey };
+    if (cursor === scan.range.startKey)
       this.retryLater({ type: 'range', range: rest }, context.env.config.ticdc.retryUs, context);
     else this.divide(rest, context);
     return true;
@@ -136,10 +136,10 @@ export class KvClient {
     const { rules } = context.env;
     for (const row of message.rows) {
       // A Region may extend beyond the span, and its incremental scan ignores the requested range.
-      if (this.isMine(row.key)) sorter.push(row, rules);
+      if (this.containsKey(row.key)) sorter.push(row, rules);
     }
     for (const each of message.txns ?? []) {
-      if (!this.isMine(each.key)) continue;
+      if (!this.containsKey(each.key)) continue;
       if (subscription.matcher.isUnmatched(each, subscription.initialized))
         this.failure = ['sink.error', 'ErrPrewriteNotMatch'];
       const row = subscription.matcher.take(each, subscription.initialized);
@@ -148,7 +148,7 @@ export class KvClient {
     if (message.initialized) {
       subscription.initialized = true;
       this.unsubscribed.close(subscription.lock);
-      subscription.risenUs = context.ctx.monotonicUs();
+      subscription.advancedAtUs = context.ctx.monotonicUs();
       const early = subscription.matcher.takeEarly();
       context.ctx.sometimes('ticdc.commit-before-its-prewrite', early.length > 0, message.region);
       for (const row of early) sorter.push(row, rules);
@@ -165,7 +165,7 @@ export class KvClient {
     if (lowered <= subscription.resolved || this.failure !== null) return;
     subscription.published = ts;
     subscription.resolved = lowered;
-    subscription.risenUs = context.ctx.monotonicUs();
+    subscription.advancedAtUs = context.ctx.monotonicUs();
     this.spanFrontier.forward(subscription.lock, lowered);
   }
 
@@ -195,7 +195,7 @@ export class KvClient {
     if (queued === undefined) return;
     this.retries.delete(id);
     if (queued.limitedBy === 0) this.carryOut(queued.retry, context);
-    else this.again(queued.limitedBy, queued.retry, context);
+    else this.retryRateLimited(queued.limitedBy, queued.retry, context);
   }
 
   /** Returns the reasons that hold back the slowest piece of the frontier. */
@@ -245,7 +245,7 @@ export class KvClient {
   }
 
   clone(): KvClient {
-    const copy = new KvClient(this.table, this.changefeed, this.span, TS_ZERO, this.wishes);
+    const copy = new KvClient(this.table, this.changefeed, this.span, TS_ZERO, this.subscriptionOptions);
     copy.failure = this.failure;
     copy.lock = this.lock.clone();
     copy.spanFrontier = this.spanFrontier.clone();
@@ -262,12 +262,12 @@ export class KvClient {
 
   /** Returns the safe interval for this span, or 0. R-SAFE-INTERVAL comes from TiKV-CDC; TiCDC, which replicates tables, has none. */
   private safeIntervalUs({ rules, config, safeIntervalFor = 'all' }: Env): number {
-    const pays = safeIntervalFor === 'raw' ? !isTableKey(this.range.startKey) : safeIntervalFor === 'all';
-    return pays && ruleOn(rules, R_SAFE_INTERVAL) ? config.ticdc.safeIntervalUs : 0;
+    const applies = safeIntervalFor === 'raw' ? !isTableKey(this.range.startKey) : safeIntervalFor === 'all';
+    return applies && ruleOn(rules, R_SAFE_INTERVAL) ? config.ticdc.safeIntervalUs : 0;
   }
 
   /** True if the span contains the user key. Keys are compared in the store's order, where table records follow all raw keys. */
-  private isMine(key: string): boolean {
+  private containsKey(key: string): boolean {
     const { startKey, endKey } = this.range;
     return (startKey === '' && endKey === '') || rangeContains(this.range, encodeRawKey(key));
   }
@@ -310,7 +310,7 @@ export class KvClient {
     if (result.type === 'stale') {
       context.ctx.sometimes('ticdc.range-of-stale-region', true, region.id);
       for (const uncovered of result.uncovered)
-        this.again(region.id, { type: 'range', range: uncovered }, context);
+        this.retryRateLimited(region.id, { type: 'range', range: uncovered }, context);
       return;
     }
     const { checkpoint } = result;
@@ -323,7 +323,7 @@ export class KvClient {
       process,
       sinceUs,
       initialized: false,
-      risenUs: sinceUs,
+      advancedAtUs: sinceUs,
       matcher: new Matcher(),
       published: checkpoint,
       resolved: checkpoint,
@@ -342,7 +342,7 @@ export class KvClient {
       endKey: range.endKey,
       capture: context.env.capture,
       changefeed: this.changefeed,
-      ...this.wishes,
+      ...this.subscriptionOptions,
     };
     context.ctx.send(process, register);
   }
@@ -356,12 +356,13 @@ export class KvClient {
       case 'NotLeader': {
         const { leaderStore } = error;
         if (leaderStore === 0) this.retryLater(divide, context.env.config.ticdc.retryUs, context);
-        else this.again(task.region.id, { type: 'region', task: { ...task, leaderStore } }, context);
+        else
+          this.retryRateLimited(task.region.id, { type: 'region', task: { ...task, leaderStore } }, context);
         return;
       }
       case 'EpochNotMatch':
       case 'RegionNotFound':
-        this.again(task.region.id, divide, context);
+        this.retryRateLimited(task.region.id, divide, context);
         return;
       case 'DuplicateRequest':
       case 'ServerIsBusy':
@@ -396,7 +397,7 @@ export class KvClient {
   }
 
   /** Retries at once if the Region's rate limiter allows, or else after a delay. */
-  private again(region: RegionId, retry: Retry, context: CaptureContext): void {
+  private retryRateLimited(region: RegionId, retry: Retry, context: CaptureContext): void {
     let limiter = this.limiters.get(region);
     if (limiter === undefined) {
       limiter = new Limiter(FAILURE_EVERY_US, context.ctx.limit('ticdc.region-failures'));

@@ -17,7 +17,7 @@ import type { CaptureTimer, CaptureContext } from './capture-context.ts';
 import type { Subscription } from './subscription.ts';
 import { LockResolver, R_RESOLVE_STUCK_LOCKS } from './lock-resolver.ts';
 import { Matcher } from './matcher.ts';
-import { kitOf } from './testing.ts';
+import { testContext } from './testing.ts';
 
 const S = 1_000_000;
 const TTL_MS = 3_000;
@@ -59,7 +59,7 @@ class Bench {
   private readonly context: CaptureContext;
 
   constructor(off: readonly string[] = []) {
-    this.context = kitOf(this.ctx, CONFIG, off);
+    this.context = testContext(this.ctx, CONFIG, off);
   }
 
   /** Time passes until `untilUs`; PD answers at once, the first store leads the left Region, the second the right one. */
@@ -161,7 +161,7 @@ function subscriptionOf(region: Region, requestId: number): Subscription {
     process: `store-${region.id}`,
     sinceUs: 0,
     initialized: true,
-    risenUs: 0,
+    advancedAtUs: 0,
     matcher: new Matcher(),
     published: TS_ZERO,
     resolved: TS_ZERO,
@@ -173,7 +173,7 @@ describe('the watchdog over resolved timestamps', () => {
     const bench = new Bench().start();
     for (let at = 1; at <= 19; at++) {
       bench.passTo(at * S);
-      (bench.subscriptions[0] as Subscription).risenUs = at * S;
+      (bench.subscriptions[0] as Subscription).advancedAtUs = at * S;
     }
     expect(bench.requests()).toEqual([]);
     const scan = bench.passTo(23 * S).one('kv.scan-lock');
@@ -181,7 +181,7 @@ describe('the watchdog over resolved timestamps', () => {
     // Nothing follows an unanswered scan but the same scan again.
     bench.answer(scan, { kind: 'kv.scan-lock-response', locks: [] });
     expect(bench.passTo(29 * S).requests()).toEqual([]);
-    (bench.subscriptions[0] as Subscription).risenUs = 29 * S;
+    (bench.subscriptions[0] as Subscription).advancedAtUs = 29 * S;
     expect(bench.passTo(33 * S).one('kv.scan-lock')).toMatchObject({ region: 2 });
   });
 
@@ -270,10 +270,10 @@ describe('a lock that is found', () => {
         commitTs: TS_ZERO,
       });
     });
-    const told = bench.bodies();
-    const keys = told.flatMap((body) => (body.kind === 'kv.resolve-lock' ? body.keys : []));
+    const reported = bench.bodies();
+    const keys = reported.flatMap((body) => (body.kind === 'kv.resolve-lock' ? body.keys : []));
     expect(keys.sort()).toEqual(['t1_r2', 't1_r7', 't1_r8']);
-    for (const body of told) expect(body).toMatchObject({ commitTs: missing ? TS_ZERO : minCommitTs });
+    for (const body of reported) expect(body).toMatchObject({ commitTs: missing ? TS_ZERO : minCommitTs });
   });
 
   test('is asked about once, however often it is found', () => {

@@ -13,8 +13,8 @@ import type { Answer, Call } from '../tikv-client/call.ts';
 import type { Caller, ClientHost } from '../tikv-client/caller.ts';
 import { TikvClient } from '../tikv-client/client.ts';
 import type { ClientTimer } from '../tikv-client/client.ts';
-import { inquire, onSecondary, onStatus, onTold } from '../tikv-client/txn/lock-inquiry.ts';
-import type { Inquiry, Step } from '../tikv-client/txn/lock-inquiry.ts';
+import { inquire, onSecondary, onStatus, onKeyResolved } from '../tikv-client/txn/lock-resolution.ts';
+import type { LockResolution, Step } from '../tikv-client/txn/lock-resolution.ts';
 import type { KvBody } from '../tikv-client/txn/send.ts';
 import { callId, setTimer } from './capture-context.ts';
 import type { CaptureContext } from './capture-context.ts';
@@ -26,7 +26,7 @@ const REQUEST_BYTES = 64;
 
 /** The caller index reserved for timestamp requests to PD. */
 const TIME = 0;
-const TIME_QUESTION: Question = {
+const TSO_REQUEST: ResolverRequest = {
   ...{ index: TIME, request: 0, deadlineUs: Infinity, undetermined: false, calls: [] },
   ...{ scan: null, startTs: TS_ZERO },
 };
@@ -39,15 +39,15 @@ interface Scan {
 }
 
 /** A pending request, for a Region's locks or about one transaction. It has no deadline. */
-interface Question extends Caller {
+interface ResolverRequest extends Caller {
   /** The lock scan that the request belongs to, or null if the request is about a transaction. */
   readonly scan: Scan | null;
   readonly startTs: Ts;
 }
 
 /** The progress in resolving one transaction's locks, and PD's time when they were found. */
-interface Known {
-  readonly inquiry: Inquiry;
+interface ResolvingTxn {
+  readonly resolution: LockResolution;
   readonly nowTs: Ts;
 }
 
@@ -65,15 +65,15 @@ interface Known {
  */
 export class LockResolver {
   private tikv: TikvClient | null = null;
-  private questions = new Map<number, Question>();
-  private lastQuestion = 0;
+  private requests = new Map<number, ResolverRequest>();
+  private lastRequest = 0;
   /** The time at which each Region's last lock scan began. */
-  private lookedUs = new Map<RegionId, number>();
+  private scannedAtUs = new Map<RegionId, number>();
   /** The Regions whose locks are being scanned now. */
   private scanning = new Set<RegionId>();
   private askedTime = false;
   /** The transactions whose locks are being resolved, by start ts. */
-  private inquiries = new Map<Ts, Known>();
+  private resolutions = new Map<Ts, ResolvingTxn>();
 
   /** Sets the timer for the next check, which runs every `resolveLockTickUs`. */
   start(context: CaptureContext): void {
@@ -112,18 +112,18 @@ export class LockResolver {
   clone(): LockResolver {
     const copy = new LockResolver();
     copy.tikv = this.tikv?.clone() ?? null;
-    for (const [index, question] of this.questions)
-      copy.questions.set(index, { ...question, calls: question.calls.slice() });
-    copy.lastQuestion = this.lastQuestion;
-    copy.lookedUs = new Map(this.lookedUs);
+    for (const [index, pendingRequest] of this.requests)
+      copy.requests.set(index, { ...pendingRequest, calls: pendingRequest.calls.slice() });
+    copy.lastRequest = this.lastRequest;
+    copy.scannedAtUs = new Map(this.scannedAtUs);
     copy.scanning = new Set(this.scanning);
     copy.askedTime = this.askedTime;
-    copy.inquiries = new Map(this.inquiries);
+    copy.resolutions = new Map(this.resolutions);
     return copy;
   }
 
-  question(index: number): Question {
-    return index === TIME ? TIME_QUESTION : must(this.questions.get(index), 'question');
+  pendingRequest(index: number): ResolverRequest {
+    return index === TIME ? TSO_REQUEST : must(this.requests.get(index), 'question');
   }
 
   /**
@@ -136,32 +136,32 @@ export class LockResolver {
     for (const { task, published } of this.stuck(subscriptions, context)) {
       const { region } = task;
       const upTo = minTs(nowTs, composeTs(physicalMs(published) + lagMs, 0));
-      this.lookedUs.set(region.id, context.ctx.monotonicUs());
+      this.scannedAtUs.set(region.id, context.ctx.monotonicUs());
       this.scanning.add(region.id);
       this.scan({ region, upTo, nowTs }, '', context);
     }
   }
 
   onAnswer(index: number, message: TxnResponse, context: CaptureContext): void {
-    const { scan, startTs } = this.question(index);
-    this.questions.delete(index);
+    const { scan, startTs } = this.pendingRequest(index);
+    this.requests.delete(index);
     if (message.kind === 'kv.scan-lock-response') {
       if (scan !== null) this.onLocks(scan, message, context);
       return;
     }
-    const known = this.inquiries.get(startTs);
+    const known = this.resolutions.get(startTs);
     if (known === undefined) return;
-    const { inquiry, nowTs } = known;
+    const { resolution, nowTs } = known;
     if (message.kind === 'kv.check-txn-status-response') {
-      const step = inquiry.phase === 'status' ? onStatus(inquiry, message, nowTs) : null;
+      const step = resolution.phase === 'status' ? onStatus(resolution, message, nowTs) : null;
       if (step !== null) this.take(step, nowTs, context);
-      else if (inquiry.phase === 'status') this.inquiries.delete(startTs);
+      else if (resolution.phase === 'status') this.resolutions.delete(startTs);
     } else if (message.kind === 'kv.check-secondary-locks-response') {
-      if (inquiry.phase === 'secondaries') this.take(onSecondary(inquiry, message), nowTs, context);
+      if (resolution.phase === 'secondaries') this.take(onSecondary(resolution, message), nowTs, context);
     } else if (message.kind === 'kv.resolve-lock-response') {
-      const told = onTold(inquiry);
-      if (told.left === 0) this.inquiries.delete(startTs);
-      else this.inquiries.set(startTs, { inquiry: told, nowTs });
+      const resolved = onKeyResolved(resolution);
+      if (resolved.left === 0) this.resolutions.delete(startTs);
+      else this.resolutions.set(startTs, { resolution: resolved, nowTs });
     }
   }
 
@@ -171,11 +171,11 @@ export class LockResolver {
     const nowUs = context.ctx.monotonicUs();
     const found = new Map<RegionId, Subscription>();
     for (const subscription of subscriptions) {
-      const { initialized, risenUs, task } = subscription;
-      if (!initialized || nowUs - risenUs < resolveLockLagUs) continue;
+      const { initialized, advancedAtUs, task } = subscription;
+      if (!initialized || nowUs - advancedAtUs < resolveLockLagUs) continue;
       const { region } = task;
-      const rested = nowUs - (this.lookedUs.get(region.id) ?? -Infinity) >= resolveLockIntervalUs;
-      if (rested && !this.scanning.has(region.id)) found.set(region.id, subscription);
+      const isDue = nowUs - (this.scannedAtUs.get(region.id) ?? -Infinity) >= resolveLockIntervalUs;
+      if (isDue && !this.scanning.has(region.id)) found.set(region.id, subscription);
     }
     return [...found.values()];
   }
@@ -200,25 +200,25 @@ export class LockResolver {
   }
 
   private onLock(lock: LockInfo, nowTs: Ts, context: CaptureContext): void {
-    const known = this.inquiries.get(lock.startTs);
+    const known = this.resolutions.get(lock.startTs);
     if (known === undefined) {
       this.take(inquire(lock, TS_ZERO, nowTs), nowTs, context);
       return;
     }
-    const { inquiry } = known;
+    const { resolution } = known;
     // If the transaction is already being resolved without this key, a later scan finds the lock again.
-    if (inquiry.phase === 'telling' || inquiry.keys.includes(lock.key)) return;
-    const keys = [...inquiry.keys, lock.key];
-    this.inquiries.set(lock.startTs, { ...known, inquiry: { ...inquiry, keys } });
+    if (resolution.phase === 'telling' || resolution.keys.includes(lock.key)) return;
+    const keys = [...resolution.keys, lock.key];
+    this.resolutions.set(lock.startTs, { ...known, resolution: { ...resolution, keys } });
   }
 
   /** Records the next step of resolving a transaction, and sends that step's requests. */
-  private take({ inquiry, asks }: Step, nowTs: Ts, context: CaptureContext): void {
-    const { phase, commitTs, lock } = inquiry;
+  private take({ resolution, asks }: Step, nowTs: Ts, context: CaptureContext): void {
+    const { phase, commitTs, lock } = resolution;
     const { startTs } = lock;
     const { capture } = context.env;
     context.ctx.sometimes('ticdc.stuck-lock-resolved', phase === 'telling');
-    this.inquiries.set(startTs, { inquiry, nowTs });
+    this.resolutions.set(startTs, { resolution, nowTs });
     for (const { key, body } of asks) {
       if (phase === 'telling')
         context.ctx.trace({ kind: 'puller.lock-resolved', capture, key, lockTs: startTs, commitTs });
@@ -229,15 +229,15 @@ export class LockResolver {
   private ask(
     encodedKey: string,
     body: Unrouted<KvScanLock> | KvBody,
-    about: Pick<Question, 'scan' | 'startTs'>,
+    about: Pick<ResolverRequest, 'scan' | 'startTs'>,
     context: CaptureContext,
   ): void {
-    const index = ++this.lastQuestion;
+    const index = ++this.lastRequest;
     const request = context.ids.next();
-    const question = { index, request, deadlineUs: Infinity, undetermined: false, calls: [], ...about };
-    this.questions.set(index, question);
+    const pendingRequest = { index, request, deadlineUs: Infinity, undetermined: false, calls: [], ...about };
+    this.requests.set(index, pendingRequest);
     const spec = { encodedKey, body: { bytes: REQUEST_BYTES, ...body }, readOnly: true, tag: 0, pinned: 0 };
-    must(this.tikv, 'client').call(question, spec, this.host([], context), context.ctx);
+    must(this.tikv, 'client').call(pendingRequest, spec, this.host([], context), context.ctx);
   }
 
   private host(subscriptions: Iterable<Subscription>, context: CaptureContext): ResolverHost {
@@ -265,7 +265,7 @@ class ResolverHost implements ClientHost {
   }
 
   callerOf(index: number): Caller {
-    return this.resolver.question(index);
+    return this.resolver.pendingRequest(index);
   }
 
   onceOnly(): boolean {

@@ -8,7 +8,7 @@ import { EtcdClient } from './etcd-client.ts';
 import { encodeInfo, encodeStatus, infoKey, ownerKey, statusKey } from './keys.ts';
 import { Mirror } from './mirror.ts';
 import { Owner } from './owner.ts';
-import { kitOf } from './testing.ts';
+import { testContext } from './testing.ts';
 
 const CHANGEFEED = { id: 'cf-1', startKey: '', endKey: '', spans: 1, startTs: 'now' as const };
 const STATUS = { checkpoint: composeTs(5, 0), resolved: composeTs(5, 0), state: 'normal' as const, epoch: 1 };
@@ -18,7 +18,7 @@ test('goes on after a refused write, though the watch never shows the revision o
   const kv = (key: string, value: string) => ({ key, value, createRevision: 3, modRevision: 3, lease: 0 });
   mirror.load([kv(infoKey('cf-1'), encodeInfo(CHANGEFEED)), kv(statusKey('cf-1'), encodeStatus(STATUS))], 3);
   const ctx = new FakeContext('capture-a');
-  const context = kitOf(ctx, CONFIG);
+  const context = testContext(ctx, CONFIG);
   const etcd = new EtcdClient();
   const owner = new Owner(2, ownerKey(1));
   const stop = (): EtcdTxn => {

@@ -4,7 +4,7 @@ import type { CaptureId, ChangefeedId, ProcessId } from '../../model/ids.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { EtcdTxnResponse } from '../etcd/msg.ts';
 import type { TsoResponse, UpdateSafePointResponse } from '../pd/msg.ts';
-import { Coordinator, type Outgoing } from './coordinator.ts';
+import { Coordinator, type OwnerMessage } from './coordinator.ts';
 import { DdlManager } from './ddl/ddl-manager.ts';
 import type { EtcdClient, Purpose } from './etcd-client.ts';
 import { GcManager } from './gc-manager.ts';
@@ -74,7 +74,7 @@ export class Owner {
     etcd: EtcdClient,
     processor: Pick<Processor, 'jobsOf'>,
     context: CaptureContext,
-  ): readonly Outgoing[] {
+  ): readonly OwnerMessage[] {
     this.clock.tick(context);
     this.cleanups = this.cleanups.filter(({ done }) => !done);
     for (const cleanup of this.cleanups) cleanup.tick(context);
@@ -83,7 +83,7 @@ export class Owner {
       alive.map((record) => record.capture),
       context,
     );
-    const out: Outgoing[] = [];
+    const out: OwnerMessage[] = [];
     if (this.writer.isAheadOf(mirror)) return out;
     for (const spec of mirror.changefeeds()) {
       this.known.set(spec.id, spec);
@@ -102,7 +102,7 @@ export class Owner {
         continue;
       }
       const coordinator = this.coordinatorOf(spec, status, context);
-      coordinator.keepPoints(status, context);
+      coordinator.tickSyncpoints(status, context);
       coordinator.ddl?.tick(status, processor.jobsOf(spec.id), context, coordinator.redo?.checkpoint);
       out.push(...coordinator.tick(alive, mirror.revision, context));
       const write =
@@ -197,7 +197,7 @@ export class Owner {
     this.writer.onAnswer(changefeed, answer);
     context.ctx.sometimes('ticdc.status-write-refused', !answer.succeeded);
     if (!answer.succeeded) return;
-    this.gc.settle(changefeed);
+    this.gc.releaseOwnSafePoint(changefeed);
     if (status.state === 'removed') {
       this.onRemoved(changefeed, context);
       return;
@@ -256,7 +256,7 @@ export class Owner {
     for (const map of [this.known, this.coordinators, this.retired, this.announcedUs]) map.delete(changefeed);
     this.lifecycle.forget(changefeed);
     this.retries.forget(changefeed);
-    this.gc.settle(changefeed);
+    this.gc.releaseOwnSafePoint(changefeed);
     const reason = ['feed.set-by-operator', 'removed'] as const;
     context.ctx.trace({ kind: 'changefeed.state-changed', changefeed, state: 'removed', reason });
     if (spec.redo === undefined) return;

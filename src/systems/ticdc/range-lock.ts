@@ -78,14 +78,15 @@ function sameLock(a: LockedRange, b: LockedRange): boolean {
 function subtract(range: KeyRange, covers: readonly KeyRange[]): readonly KeyRange[] {
   const sorted = [...covers].sort((a, b) => compareStrings(a.startKey, b.startKey));
   const free: KeyRange[] = [];
-  let at = range.startKey;
+  let cursor = range.startKey;
   for (const cover of sorted) {
-    if (!rangesOverlap({ startKey: at, endKey: range.endKey }, cover)) continue;
-    if (cover.startKey > at) free.push({ startKey: at, endKey: smallerEnd(cover.startKey, range.endKey) });
+    if (!rangesOverlap({ startKey: cursor, endKey: range.endKey }, cover)) continue;
+    if (cover.startKey > cursor)
+      free.push({ startKey: cursor, endKey: smallerEnd(cover.startKey, range.endKey) });
     if (cover.endKey === '') return free;
-    if (cover.endKey > at) at = cover.endKey;
-    if (range.endKey !== '' && at >= range.endKey) return free;
+    if (cover.endKey > cursor) cursor = cover.endKey;
+    if (range.endKey !== '' && cursor >= range.endKey) return free;
   }
-  free.push({ startKey: at, endKey: range.endKey });
+  free.push({ startKey: cursor, endKey: range.endKey });
   return free;
 }

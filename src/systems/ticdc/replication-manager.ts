@@ -113,7 +113,7 @@ export class ReplicationManager {
     const wanted = new Set(this.spans.map(({ id }) => id));
     for (const [span, set] of this.sets) {
       if (wanted.has(span)) continue;
-      this.change(set, context, () => set.giveUp());
+      this.change(set, context, () => set.reset());
       for (const map of [this.sets, this.heldBy, this.warnings, this.reported]) map.delete(span);
     }
     this.addSets(captures, context);

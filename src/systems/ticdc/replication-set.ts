@@ -146,7 +146,7 @@ export class ReplicationSet {
   }
 
   /** Resets the set to Absent because the span's table no longer exists. */
-  giveUp(): readonly Order[] {
+  reset(): readonly Order[] {
     this.stateNow = 'Absent';
     this.primaryNow = null;
     this.roles.clear();

@@ -19,7 +19,7 @@ export class Session {
   private leaseNow = 0;
   private deadlineUs = 0;
   /** The time until which the lease is certain to be valid, counted from when the last confirmed keep-alive was sent. */
-  private sureUntilUs = 0;
+  private validUntilUs = 0;
   private askedAtUs = -1;
 
   /** `resetUs` is the interval at which the rate limiter allows new sessions. */
@@ -54,7 +54,7 @@ export class Session {
       return;
     }
     this.phase = 'granting';
-    this.askAgain(etcd, context);
+    this.sendPhaseRequest(etcd, context);
   }
 
   onGranted(lease: number, ttlUs: number, etcd: EtcdClient, context: CaptureContext): void {
@@ -62,10 +62,10 @@ export class Session {
     this.phase = 'registering';
     this.leaseNow = lease;
     this.deadlineUs = context.ctx.monotonicUs() + ttlUs;
-    this.sureUntilUs = this.deadlineUs;
+    this.validUntilUs = this.deadlineUs;
     this.askedAtUs = -1;
     setTimer(context, keepAliveEveryUs(context), 'ticdc.keep-alive');
-    this.askAgain(etcd, context);
+    this.sendPhaseRequest(etcd, context);
   }
 
   onRegistered(etcd: EtcdClient, context: CaptureContext): void {
@@ -73,7 +73,7 @@ export class Session {
     this.phase = 'loading';
     const { process, capture } = context.env;
     context.ctx.trace({ kind: 'capture.registered', process, capture });
-    this.askAgain(etcd, context);
+    this.sendPhaseRequest(etcd, context);
   }
 
   /** Records that etcd's keys are loaded. Returns true the first time, when the capture starts to work. */
@@ -84,7 +84,7 @@ export class Session {
   }
 
   onKeptAlive(ttlUs: number, context: CaptureContext): void {
-    if (this.askedAtUs >= 0) this.sureUntilUs = this.askedAtUs + ttlUs;
+    if (this.askedAtUs >= 0) this.validUntilUs = this.askedAtUs + ttlUs;
     this.askedAtUs = -1;
     this.deadlineUs = ttlUs === 0 ? 0 : context.ctx.monotonicUs() + ttlUs;
   }
@@ -108,7 +108,7 @@ export class Session {
 
   /** True if the lease may have expired, as far as this capture can tell. */
   doubtful(nowUs: number): boolean {
-    return this.leaseNow !== 0 && nowUs >= this.sureUntilUs;
+    return this.leaseNow !== 0 && nowUs >= this.validUntilUs;
   }
 
   /** Continues as if the session were still valid. Used only without R-SUICIDE. */
@@ -117,7 +117,7 @@ export class Session {
   }
 
   /** Sends the etcd request of the current phase, both the first time and after a reconnect. */
-  askAgain(etcd: EtcdClient, context: CaptureContext): void {
+  sendPhaseRequest(etcd: EtcdClient, context: CaptureContext): void {
     const { capture, process, config } = context.env;
     if (this.phase === 'granting') etcd.grant(config.ticdc.sessionTtlUs, context);
     else if (this.phase === 'loading') etcd.load(context);
@@ -134,7 +134,7 @@ export class Session {
     copy.limiter = this.limiter?.clone() ?? null;
     copy.leaseNow = this.leaseNow;
     copy.deadlineUs = this.deadlineUs;
-    copy.sureUntilUs = this.sureUntilUs;
+    copy.validUntilUs = this.validUntilUs;
     copy.askedAtUs = this.askedAtUs;
     return copy;
   }

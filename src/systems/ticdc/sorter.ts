@@ -18,7 +18,7 @@ export const R_STABLE_TIE = 'R-STABLE-TIE';
 export class Sorter {
   private heap = new TimedHeap<CdcRow>(64);
   private arrivals = 0;
-  private kept = 0;
+  private bufferedBytes = 0;
   private gate = TS_ZERO;
   /** Rows that were released while still above the gate, which happens only without R-SORT-GATE. The page marks them. */
   early: readonly CdcRow[] = SHARED_EMPTY_LIST;
@@ -29,7 +29,7 @@ export class Sorter {
 
   /** The total size of the rows in the sorter. */
   get bytes(): number {
-    return this.kept;
+    return this.bufferedBytes;
   }
 
   /** The ts up to which rows may be released, or {@link TS_ZERO} before the first resolved ts. */
@@ -46,7 +46,7 @@ export class Sorter {
 
   push(row: CdcRow, rules: RuleSet): void {
     const arrival = ++this.arrivals;
-    this.kept += rowBytes(row);
+    this.bufferedBytes += rowBytes(row);
     // Without R-SORT, rows keep their arrival order, as when TiKV-CDC had no sorter (migration#147).
     const key = ruleOn(rules, R_SORT) ? row.ts : arrival;
     // Without R-STABLE-TIE, ties are reversed, which models a heap that returns equal keys in any order (migration#194).
@@ -72,7 +72,7 @@ export class Sorter {
   next(rules: RuleSet): CdcRow | null {
     const row = this.peek(rules);
     if (row === null) return null;
-    this.kept -= rowBytes(row);
+    this.bufferedBytes -= rowBytes(row);
     if (row.ts > this.gate) this.early = [...this.early, row];
     return this.heap.pop();
   }
@@ -81,7 +81,7 @@ export class Sorter {
     const copy = new Sorter();
     copy.heap = this.heap.clone();
     copy.arrivals = this.arrivals;
-    copy.kept = this.kept;
+    copy.bufferedBytes = this.bufferedBytes;
     copy.gate = this.gate;
     copy.early = this.early;
     return copy;

@@ -38,8 +38,10 @@ export function divideAt(spans: readonly Span[], keys: readonly string[]): reado
 
 /** True if `key` is strictly inside the range. Keys are compared in the store's order, where table records follow all raw keys. */
 function isInside(key: string, startKey: string, endKey: string): boolean {
-  const at = encodeRawKey(key);
-  return (startKey === '' || at > encodeRawKey(startKey)) && (endKey === '' || at < encodeRawKey(endKey));
+  const encoded = encodeRawKey(key);
+  return (
+    (startKey === '' || encoded > encodeRawKey(startKey)) && (endKey === '' || encoded < encodeRawKey(endKey))
+  );
 }
 
 export function spanOfTable(table: number): Span {
@@ -54,9 +56,10 @@ export function spansOfTable(
   const bounds = [startKey, endKey].filter((key) => key !== '');
   return divideAt([spanOfTable(table)], [...bounds, ...splitKeys])
     .filter((span) => {
-      const at = encodeRawKey(span.startKey);
+      const encoded = encodeRawKey(span.startKey);
       return (
-        (startKey === '' || at >= encodeRawKey(startKey)) && (endKey === '' || at < encodeRawKey(endKey))
+        (startKey === '' || encoded >= encodeRawKey(startKey)) &&
+        (endKey === '' || encoded < encodeRawKey(endKey))
       );
     })
     .map((span) => ({ ...span, table }));

@@ -71,7 +71,7 @@ export function changefeedRow(
     resolvedLagUs: lagUs(resolvedTs, pdNow),
     spans: coordinator?.spanRows() ?? [],
     ...coordinator?.ddlRow(),
-    heldBy: standsStill(state) ? [['held.changefeed-stands-still', state]] : (coordinator?.blame() ?? []),
+    heldBy: isInactive(state) ? [['held.changefeed-stands-still', state]] : (coordinator?.blame() ?? []),
   };
 }
 
@@ -81,6 +81,6 @@ function lagUs(ts: Ts, pdNow: Ts): number | null {
 }
 
 /** True if the changefeed exists but does not run, so that no capture has its spans. */
-function standsStill(state: ChangefeedRow['state']): boolean {
+function isInactive(state: ChangefeedRow['state']): boolean {
   return state !== 'creating' && !isRunning(state);
 }

@@ -21,7 +21,7 @@ export interface Subscription {
   readonly sinceUs: number;
   initialized: boolean;
   /** The time at which the subscription's resolved ts last advanced, or at which it was created or initialized. */
-  risenUs: number;
+  advancedAtUs: number;
   readonly matcher: Matcher;
   /** The last resolved ts as the store sent it. Before the first, the range lock's checkpoint. */
   published: Ts;
@@ -31,7 +31,7 @@ export interface Subscription {
 
 /** Returns the reasons that hold back this Region's resolved ts, outermost first. */
 export function blameOf(
-  { task, process, initialized, sinceUs, risenUs, published, matcher }: Subscription,
+  { task, process, initialized, sinceUs, advancedAtUs, published, matcher }: Subscription,
   nowUs: number,
 ): readonly ResolvedTsHoldReason[] {
   const { id } = task.region;
@@ -44,5 +44,5 @@ export function blameOf(
   const lock = matcher.oldest();
   // The resolved ts cannot pass a lock's start ts. While it is still below that, the lock is not the cause.
   if (lock === null || lock.startTs > published) return [region];
-  return [region, ['held.transaction-lock', lock.startTs, lock.key, nowUs - risenUs]];
+  return [region, ['held.transaction-lock', lock.startTs, lock.key, nowUs - advancedAtUs]];
 }

@@ -12,7 +12,7 @@ import type { CdcEventBatch, CdcRow } from '../tikv/msg.ts';
 import type { CaptureContext } from './capture-context.ts';
 import { mount } from './ddl/mounter.ts';
 import { KvClient } from './kv-client.ts';
-import type { Wishes } from './kv-client.ts';
+import type { SubscriptionOptions } from './kv-client.ts';
 import type { Span, TableState, TableStatus } from './msg.ts';
 import type { RedoWriter } from './redo/writer.ts';
 import { rowBytes } from './row-bytes.ts';
@@ -22,7 +22,7 @@ import { Sorter } from './sorter.ts';
 import type { SpanWaits } from './waits.ts';
 
 /** The parts of a changefeed's configuration that a table pipeline needs: its sink, end ts, filter and redo log. */
-export interface Goal {
+export interface PipelineSpec {
   /** The sink URI. */
   readonly sink: string;
   readonly targetTs: Ts;
@@ -80,12 +80,12 @@ export class Table {
     readonly changefeed: ChangefeedId,
     readonly span: Span,
     private readonly startTs: Ts,
-    private readonly goal: Goal,
+    private readonly spec: PipelineSpec,
     private readonly addedAtUs: number,
   ) {
     this.flushed = startTs;
-    this.logged = goal.redo === undefined ? null : new Sorter();
-    this.kv = new KvClient(key, changefeed, span, startTs, wishesOf(goal));
+    this.logged = spec.redo === undefined ? null : new Sorter();
+    this.kv = new KvClient(key, changefeed, span, startTs, subscriptionOptionsOf(spec));
   }
 
   get state(): TableState {
@@ -114,11 +114,11 @@ export class Table {
 
   /** The rows in the sorters, for the page. */
   get sorted(): { readonly rows: readonly CdcRow[]; readonly early: readonly CdcRow[] } {
-    return { rows: [...this.sorter.rows, ...(this.logged?.rows ?? [])], early: this.outlet.early };
+    return { rows: [...this.sorter.rows, ...(this.logged?.rows ?? [])], early: this.sinkSorter.early };
   }
 
   get sinkUri(): string {
-    return this.goal.sink;
+    return this.spec.sink;
   }
 
   get sinkInFlight(): number {
@@ -135,7 +135,7 @@ export class Table {
 
   /** True if some row is ready to be passed to the sink. */
   hasReady({ env }: CaptureContext): boolean {
-    return this.stateNow === 'Replicating' && this.outlet.peek(env.rules) !== null;
+    return this.stateNow === 'Replicating' && this.sinkSorter.peek(env.rules) !== null;
   }
 
   start(context: CaptureContext): void {
@@ -166,7 +166,7 @@ export class Table {
   /** Publishes the frontier as the puller's resolved ts if it has advanced. Called after each resolved-ts message. */
   publish(context: CaptureContext): void {
     const { frontier } = this.kv;
-    const resolved = minTs(frontier.min, this.goal.targetTs);
+    const resolved = minTs(frontier.min, this.spec.targetTs);
     if (!frontier.initialized || resolved <= this.published) return;
     this.published = resolved;
     const { changefeed, span } = this;
@@ -180,8 +180,8 @@ export class Table {
   becomeReplicating(checkpoint: Ts, token: number, context: CaptureContext): void {
     this.flushed = maxTs(this.flushed, checkpoint);
     const { changefeed, span } = this;
-    const scope = { table: this.key, changefeed, span: span.id, token, source: sourceOf(this.goal, context) };
-    this.sink = makeSink(this.goal.sink, scope, this.flushed, context);
+    const scope = { table: this.key, changefeed, span: span.id, token, source: sourceOf(this.spec, context) };
+    this.sink = makeSink(this.spec.sink, scope, this.flushed, context);
     this.become('Replicating', context);
   }
 
@@ -191,7 +191,7 @@ export class Table {
     if (logged === null || this.stateNow !== 'Replicating') return;
     for (let row = sorter.next(env.rules); row !== null; row = sorter.next(env.rules)) {
       const entry =
-        env.tables === undefined ? row : mount(row, this.schemas.catalogue, this.goal.filter, env.rules);
+        env.tables === undefined ? row : mount(row, this.schemas.catalogue, this.spec.filter, env.rules);
       if (row.ts > this.flushed && entry !== null) redo.add(entry);
       logged.push(row, env.rules);
     }
@@ -204,23 +204,23 @@ export class Table {
    * size of the largest transaction, in bytes.
    */
   flushSorter(hasRoom: () => boolean, context: CaptureContext): number {
-    const { outlet } = this;
-    if (this.stateNow !== 'Replicating' || this.sink === null || outlet.gateTs <= this.flushed) return 0;
+    const { sinkSorter } = this;
+    if (this.stateNow !== 'Replicating' || this.sink === null || sinkSorter.gateTs <= this.flushed) return 0;
     const { rules } = context.env;
     let last: Ts | null = null;
     let bytes = 0;
     let largest = 0;
-    let next = outlet.peek(rules);
-    for (; next !== null && (next.ts === last || hasRoom()); next = outlet.peek(rules)) {
+    let next = sinkSorter.peek(rules);
+    for (; next !== null && (next.ts === last || hasRoom()); next = sinkSorter.peek(rules)) {
       bytes = rowBytes(next) + (next.ts === last ? bytes : 0);
       if (bytes > largest) largest = bytes;
       last = next.ts;
-      outlet.next(rules);
-      const row = mount(next, this.schemas.catalogue, this.goal.filter, rules);
+      sinkSorter.next(rules);
+      const row = mount(next, this.schemas.catalogue, this.spec.filter, rules);
       if (row !== null) this.sink.enqueue(row, context);
     }
     context.ctx.sometimes('ticdc.memory-quota-reached', next !== null);
-    this.sink.mark(next === null ? outlet.gateTs : ((next.ts - 1) as Ts), context);
+    this.sink.mark(next === null ? sinkSorter.gateTs : ((next.ts - 1) as Ts), context);
     this.advanceCheckpoint(context);
     return largest;
   }
@@ -305,7 +305,7 @@ export class Table {
       state,
       checkpoint,
       resolved,
-      barrier: this.barredBy,
+      barrier: this.blockingBarrier,
       hasRows,
       sink: sink?.awaited ?? [],
       ranges: this.kv.awaited,
@@ -313,7 +313,7 @@ export class Table {
   }
 
   clone(): Table {
-    const copy = new Table(this.key, this.changefeed, this.span, this.startTs, this.goal, this.addedAtUs);
+    const copy = new Table(this.key, this.changefeed, this.span, this.startTs, this.spec, this.addedAtUs);
     copy.stateNow = this.stateNow;
     copy.kv = this.kv.clone();
     copy.sorter = this.sorter.clone();
@@ -339,7 +339,7 @@ export class Table {
   }
 
   /** The sorter that feeds the sink: the second one if there is a redo log. */
-  private get outlet(): Sorter {
+  private get sinkSorter(): Sorter {
     return this.logged ?? this.sorter;
   }
 
@@ -352,13 +352,13 @@ export class Table {
     if (this.sink.warning) return [['held.sink-rebuilt', this.sink.warning]];
     if (inFlight > 0) return [['held.rows-not-acknowledged', inFlight]];
     if (queued > 0) return [['held.rows-wait-for-tick', queued]];
-    const { barredBy, schemas } = this;
-    if (barredBy === null) return this.kv.heldBy(nowUs);
-    if (barredBy === 'ddl') return [['held.ddl-jobs', minTs(schemas.resolved, schemas.barrier)]];
-    return [barredBy === 'syncpoint' ? ['held.syncpoint', this.barrier] : ['held.redo', this.durable]];
+    const { blockingBarrier, schemas } = this;
+    if (blockingBarrier === null) return this.kv.heldBy(nowUs);
+    if (blockingBarrier === 'ddl') return [['held.ddl-jobs', minTs(schemas.resolved, schemas.barrier)]];
+    return [blockingBarrier === 'syncpoint' ? ['held.syncpoint', this.barrier] : ['held.redo', this.durable]];
   }
 
-  private get barredBy(): SpanWaits['barrier'] {
+  private get blockingBarrier(): SpanWaits['barrier'] {
     const { published, barrier, durable, schemas } = this;
     if (minTs(schemas.resolved, schemas.barrier) < minTs(published, minTs(barrier, durable))) return 'ddl';
     if (published <= minTs(barrier, durable)) return null;
@@ -383,7 +383,7 @@ export class Table {
 }
 
 /** Returns the subscription options: loop filtering in BDR mode, or else a dedicated stream unless the target is a TiKV cluster. */
-function wishesOf({ sink, bdrMode }: Goal): Wishes {
+function subscriptionOptionsOf({ sink, bdrMode }: PipelineSpec): SubscriptionOptions {
   if (bdrMode === true) return { filterLoop: true };
   return writesToTikv(sink) ? {} : { ownStream: true };
 }
@@ -392,7 +392,7 @@ function wishesOf({ sink, bdrMode }: Goal): Wishes {
 const SOURCE_ID = 1;
 
 /** Returns the source id for writes in BDR mode. Without R-BDR-SOURCE, a restarted capture loses it (tiflow#10925). */
-function sourceOf({ bdrMode }: Goal, { env }: CaptureContext): number | undefined {
+function sourceOf({ bdrMode }: PipelineSpec, { env }: CaptureContext): number | undefined {
   return bdrMode === true && (env.incarnation === 1 || ruleOn(env.rules, 'R-BDR-SOURCE'))
     ? SOURCE_ID
     : undefined;

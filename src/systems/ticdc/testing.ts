@@ -4,7 +4,11 @@ import type { CaptureContext } from './capture-context.ts';
 import { IdSource } from './capture-context.ts';
 
 /** Returns a context for the first incarnation of capture A. For tests only. */
-export function kitOf(ctx: ActorContext, config: SystemConfig, off: readonly string[] = []): CaptureContext {
+export function testContext(
+  ctx: ActorContext,
+  config: SystemConfig,
+  off: readonly string[] = [],
+): CaptureContext {
   return {
     ctx,
     env: {

@@ -100,8 +100,8 @@ export class Call {
 
   countWait(kind: Backoff): void {
     if (this.waits.length === 0) this.waits = BACKOFFS.map(() => 0);
-    const at = BACKOFFS.indexOf(kind);
-    this.waits[at] = (this.waits[at] ?? 0) + 1;
+    const index = BACKOFFS.indexOf(kind);
+    this.waits[index] = (this.waits[index] ?? 0) + 1;
   }
 
   clone(): Call {

@@ -46,7 +46,7 @@ function twoCalls(deadlineUs: number) {
     onTs: () => undefined,
     onNoTs: () => undefined,
     onRetry: () => undefined,
-    wake: (us, timer, at) => at.setTimer(us, timer),
+    wake: (us, timer, actorCtx) => actorCtx.setTimer(us, timer),
   };
   for (const encodedKey of ['a', 'b'])
     calls.begin(slot, { encodedKey, body: BODY, readOnly: false, tag: 0, pinned: 0 }, owner, ctx);

@@ -47,21 +47,22 @@ export function nextAttempt(
   const isStale = policy.stalenessUs > 0;
   const replicaRead =
     isStale && policy.replicaRead !== 'closest-replicas' ? 'leader-and-follower' : policy.replicaRead;
-  const at = (store: StoreId) => before.filter((each) => each.store === store);
-  const [atLeader] = at(leader);
+  const callsTo = (store: StoreId) => before.filter((each) => each.store === store);
+  const [atLeader] = callsTo(leader);
   const isLeadersTurn = (isStale && before.length === 1) || before.at(-1)?.failure?.[1] === 'NotLeader';
   const canTryLeader = atLeader === undefined && candidates.some(({ store }) => store === leader);
   if (replicaRead === 'leader' || (isLeadersTurn && canTryLeader)) return { store: leader, mode: 'leader' };
 
   const left = candidates.filter(({ store, isSlow }) => {
-    const [first, second] = at(store);
+    const [first, second] = callsTo(store);
     if (store === leader) return first === undefined;
     if (isSlow && replicaRead === 'prefer-leader') return false;
     return first === undefined || (first.failure?.[1] === 'DataIsNotReady' && second === undefined);
   });
   const scores = left.map(
     (each) =>
-      scoreOf(each, each.store === leader, replicaRead) + (at(each.store).length === 0 ? NOT_ATTEMPTED : 0),
+      scoreOf(each, each.store === leader, replicaRead) +
+      (callsTo(each.store).length === 0 ? NOT_ATTEMPTED : 0),
   );
   const top = Math.max(...scores);
   const best = left.filter((_, i) => scores[i] === top);

@@ -108,8 +108,8 @@ export class Routes {
     const current = row.leaderStore === 0 ? firstVoter(region) : row.leaderStore;
     if (current !== triedStore) return;
     const voters = region.peers.filter(isVoter);
-    const at = voters.findIndex((peer) => peer.storeId === triedStore);
-    const next = voters[(at + 1) % Math.max(1, voters.length)];
+    const index = voters.findIndex((peer) => peer.storeId === triedStore);
+    const next = voters[(index + 1) % Math.max(1, voters.length)];
     if (next !== undefined) this.table.replace({ ...row, leaderStore: next.storeId });
   }
 

@@ -137,11 +137,11 @@ function checkLeader(
   return { what: 'check-leader', since: lack.sinceUs, answerOf };
 }
 
-function rollback({ mergeState, rollbackWishes, rollbackSinceUs: since }: Peer): Count | null {
-  if (mergeState === null || rollbackWishes.length === 0) return null;
+function rollback({ mergeState, rollbackVotes, rollbackSinceUs: since }: Peer): Count | null {
+  if (mergeState === null || rollbackVotes.length === 0) return null;
   return {
     what: 'rollback',
     since,
-    answerOf: (store) => (rollbackWishes.includes(store) ? yes(store, since) : null),
+    answerOf: (store) => (rollbackVotes.includes(store) ? yes(store, since) : null),
   };
 }

@@ -38,12 +38,12 @@ export interface Found {
 
 /** The newest version at or below `ts`; null when the key was never written by then. */
 export function readAt(engine: KvEngine, key: string, ts: Ts): Found | null {
-  let at: Commit | null = seekWrite(engine, key, ts);
-  while (at !== null) {
-    const { write, commitTs } = at;
+  let commit: Commit | null = seekWrite(engine, key, ts);
+  while (commit !== null) {
+    const { write, commitTs } = commit;
     if (write.type === 'delete') return { value: null, commitTs };
     if (write.type === 'put') return { value: valueOf(engine, key, write), commitTs };
-    at = commitTs > 1 ? seekWrite(engine, key, (commitTs - 1) as Ts) : null;
+    commit = commitTs > 1 ? seekWrite(engine, key, (commitTs - 1) as Ts) : null;
   }
   return null;
 }
@@ -59,16 +59,16 @@ export function valueOf(
 
 /** What became of the transaction that began at `startTs`, as far as this key knows. */
 export function outcomeOf(engine: KvEngine, key: string, startTs: Ts): Outcome {
-  let at = seekWrite(engine, key, TS_MAX);
-  while (at !== null && at.commitTs >= startTs) {
-    const { commitTs, write } = at;
+  let commit = seekWrite(engine, key, TS_MAX);
+  while (commit !== null && commit.commitTs >= startTs) {
+    const { commitTs, write } = commit;
     if (write.startTs === startTs) {
       return write.type === 'rollback' ? { type: 'rolled-back' } : { type: 'committed', commitTs };
     }
     if (commitTs === startTs) {
       return write.overlappedRollback ? { type: 'rolled-back' } : { type: 'none' };
     }
-    at = seekWrite(engine, key, (commitTs - 1) as Ts);
+    commit = seekWrite(engine, key, (commitTs - 1) as Ts);
   }
   return { type: 'none' };
 }

@@ -101,8 +101,8 @@ export class StoreTimestamps {
 
   /** A clock needs no answer: it counts on. Only a member that stays silent is given up, and the next one gets as long. */
   private refresh(everyUs: number, ctx: ActorContext): void {
-    const patience = Math.max(2, Math.floor(PD_TIMEOUT_US / everyUs) + 1);
-    if (++this.unanswered % patience === 0) this.pd.tryNext();
+    const timeoutTicks = Math.max(2, Math.floor(PD_TIMEOUT_US / everyUs) + 1);
+    if (++this.unanswered % timeoutTicks === 0) this.pd.tryNext();
     this.call({ id: ++this.lastRefresh, count: 1 }, ctx);
   }
 

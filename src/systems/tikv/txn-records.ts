@@ -178,25 +178,25 @@ function text(value: string): string {
 
 class Reader {
   private readonly bytes: string;
-  private at = 0;
+  private offset = 0;
 
   constructor(bytes: string) {
     this.bytes = bytes;
   }
 
   get done(): boolean {
-    return this.at >= this.bytes.length;
+    return this.offset >= this.bytes.length;
   }
 
   char(): string {
-    return this.bytes.charAt(this.at++);
+    return this.bytes.charAt(this.offset++);
   }
 
   varint(): number {
     let value = 0;
     let weight = 1;
     for (;;) {
-      const byte = this.bytes.charCodeAt(this.at++);
+      const byte = this.bytes.charCodeAt(this.offset++);
       value += (byte % 128) * weight;
       if (byte < 128) return value;
       weight *= 128;
@@ -205,7 +205,7 @@ class Reader {
 
   text(): string {
     const length = this.varint();
-    this.at += length;
-    return this.bytes.slice(this.at - length, this.at);
+    this.offset += length;
+    return this.bytes.slice(this.offset - length, this.offset);
   }
 }

@@ -36,13 +36,13 @@ export class Writes {
   /** Returns its place. */
   add(value: string | null, earlier: number): number {
     const place = this.count++;
-    const at = place % PAGE;
-    if (at === 0) this.pages.push(new WritesPage());
+    const offset = place % PAGE;
+    if (offset === 0) this.pages.push(new WritesPage());
     const page = this.pageOf(place);
-    page.values[at] = value === null ? DELETED : this.keep(value, page.held);
+    page.values[offset] = value === null ? DELETED : this.keep(value, page.held);
     if (earlier !== NEVER) {
       page.earlier ??= new Int32Array(PAGE).fill(NEVER);
-      page.earlier[at] = earlier;
+      page.earlier[offset] = earlier;
     }
     return place;
   }

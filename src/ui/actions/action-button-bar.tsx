@@ -88,7 +88,7 @@ export const MoreActionsMenu = memo(function MoreActionsMenu({
   target: EntityRef | null;
   verbs?: readonly ActionButtonVerb[] | undefined;
 }) {
-  const [menu, setMenu] = useState<{ readonly at: Point; readonly byKeyboard: boolean } | null>(null);
+  const [menu, setMenu] = useState<{ readonly point: Point; readonly byKeyboard: boolean } | null>(null);
   return (
     <>
       <button
@@ -99,7 +99,7 @@ export const MoreActionsMenu = memo(function MoreActionsMenu({
         disabled={target === null}
         onClick={({ currentTarget, detail }) => {
           const { left, top } = currentTarget.getBoundingClientRect();
-          setMenu({ at: { x: left, y: top }, byKeyboard: detail === 0 });
+          setMenu({ point: { x: left, y: top }, byKeyboard: detail === 0 });
         }}
       >
         {say.story.verbs.more}

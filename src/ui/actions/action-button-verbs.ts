@@ -44,8 +44,8 @@ export function actionButtonVerbsByPlace(
   const chosen = actionTargetRegion(frame, selection, lastRegion);
   // A click waits for a merge that is under way, and then finds the chosen Region gone. So the buttons name the Region that absorbs it.
   const last = willWait ? state.episode?.commands.at(-1) : undefined;
-  const heir = last?.do === 'mergeRegion' && last.region === chosen?.id ? last.target : undefined;
-  const region = frame.regions.find(({ id }) => id === heir) ?? chosen;
+  const candidate = last?.do === 'mergeRegion' && last.region === chosen?.id ? last.target : undefined;
+  const region = frame.regions.find(({ id }) => id === candidate) ?? chosen;
   const usual = defaultActionButtonVerbs(frame, region, selection, transfer, willWait);
   const shown = actionButtonVerbsForDesign(designOfShownScenario(state), {
     scenario,

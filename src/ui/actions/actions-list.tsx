@@ -29,14 +29,14 @@ interface Props {
   readonly target: EntityRef;
   /** Actions to list at the top of the menu, before the target's own actions. */
   readonly verbs?: readonly ActionButtonVerb[] | undefined;
-  readonly at: Point;
+  readonly point: Point;
   readonly byKeyboard: boolean;
   readonly side?: 'right' | 'top';
   readonly onClose: () => void;
 }
 
 /** The menu of actions that can be done to `target`, opened at a point of the window. */
-export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side, onClose }: Props) {
+export function ActionsList({ target: wanted, verbs: given, point, byKeyboard, side, onClose }: Props) {
   const { store, controller } = usePage();
   // Freeze the menu's target entity and the simulation frame when the menu opens, since the run plays on.
   const [target] = useState(wanted);
@@ -53,7 +53,7 @@ export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side
   return (
     <Menu
       label={say.menu.title(name)}
-      place={{ position: 'fixed', left: at.x, top: at.y }}
+      place={{ position: 'fixed', left: point.x, top: point.y }}
       byKeyboard={byKeyboard}
       side={side ?? (isGrouped || window.innerWidth < BESIDE_MIN_PX ? 'bottom' : 'right')}
       className={isGrouped ? 'grouped-menu' : 'offer-menu'}

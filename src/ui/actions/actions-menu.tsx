@@ -26,11 +26,11 @@ export function ActionsMenu({
   const { controller } = usePage();
   const area = useRef<HTMLDivElement>(null);
   const touch = useRef(0);
-  const [opened, setOpened] = useState<{ target: EntityRef; at: Point; byKeyboard: boolean } | null>(null);
+  const [opened, setOpened] = useState<{ target: EntityRef; point: Point; byKeyboard: boolean } | null>(null);
   const open = (target: EntityRef, event: MouseEvent) => {
     // Pressing Enter on an entity arrives as a `contextmenu` event without a pointer.
     const byKeyboard = !event.isTrusted || ('pointerType' in event && event.pointerType === '');
-    setOpened({ target, at: { x: event.clientX, y: event.clientY }, byKeyboard });
+    setOpened({ target, point: { x: event.clientX, y: event.clientY }, byKeyboard });
     // Pause and select a message in flight, or the message would be gone before the user has chosen an action.
     if (messageOfRef(target) === null) return;
     controller.pause();

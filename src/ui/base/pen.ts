@@ -34,46 +34,46 @@ function fontOf({ unit }: CanvasPen, { size = 13, weight = 400, mono = false }: 
   return { px: Math.max(11, Math.round(size * unit * 2) / 2), weight, mono };
 }
 
-export function penTextWidth(pen: CanvasPen, words: string, lettering: TextStyle): number {
-  return textWidth(words, fontOf(pen, lettering));
+export function penTextWidth(pen: CanvasPen, words: string, textStyle: TextStyle): number {
+  return textWidth(words, fontOf(pen, textStyle));
 }
 
 /** Returns the height of the glyphs, without line spacing. The height is that of Chinese glyphs, which are the tallest. */
-export function penTextHeight(pen: CanvasPen, lettering: TextStyle): number {
-  return 0.9 * fontOf(pen, lettering).px;
+export function penTextHeight(pen: CanvasPen, textStyle: TextStyle): number {
+  return 0.9 * fontOf(pen, textStyle).px;
 }
 
 /** As much of `words` as fits into `width`, with an ellipsis. */
-export function truncateToWidth(pen: CanvasPen, words: string, width: number, lettering: TextStyle): string {
-  return fitTextToWidth(words, fontOf(pen, lettering), width);
+export function truncateToWidth(pen: CanvasPen, words: string, width: number, textStyle: TextStyle): string {
+  return fitTextToWidth(words, fontOf(pen, textStyle), width);
 }
 
 /** Draws one line of text, vertically centred on `y`. */
-export function drawText(pen: CanvasPen, words: string, x: number, y: number, lettering: TextStyle): void {
+export function drawText(pen: CanvasPen, words: string, x: number, y: number, textStyle: TextStyle): void {
   const { ctx } = pen;
-  ctx.font = cssFont(fontOf(pen, lettering));
-  ctx.textAlign = lettering.align ?? 'left';
+  ctx.font = cssFont(fontOf(pen, textStyle));
+  ctx.textAlign = textStyle.align ?? 'left';
   ctx.textBaseline = 'middle';
-  if (lettering.halo !== undefined) {
+  if (textStyle.halo !== undefined) {
     ctx.lineJoin = 'round';
     ctx.lineWidth = 4;
-    ctx.strokeStyle = lettering.halo;
+    ctx.strokeStyle = textStyle.halo;
     ctx.strokeText(words, x, y);
   }
-  ctx.fillStyle = lettering.colour;
+  ctx.fillStyle = textStyle.colour;
   ctx.fillText(words, x, y);
 }
 
 /** Draws text on a filled pill whose right edge is at `right`. */
 export function drawPill(pen: CanvasPen, words: string, right: number, y: number): void {
   const { ctx, colours, unit } = pen;
-  const lettering = { colour: colours.onInk, weight: 600, align: 'right' } as const;
+  const textStyle = { colour: colours.onInk, weight: 600, align: 'right' } as const;
   const h = Math.max(17, 22 * unit);
-  const w = penTextWidth(pen, words, lettering) + h;
+  const w = penTextWidth(pen, words, textStyle) + h;
   roundRect(ctx, { x: right - w, y: y - h / 2, w, h }, h);
   ctx.fillStyle = colours.accent;
   ctx.fill();
-  drawText(pen, words, right - h / 2, y, lettering);
+  drawText(pen, words, right - h / 2, y, textStyle);
 }
 
 export function tracePath({ ctx }: CanvasPen, points: readonly Point[]): void {

@@ -58,21 +58,21 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
   const { share, again } = usePlayed(halves);
   const open = useUi((all) => currentScenarioIfForRule(all, given));
   const ownCaption = useUi((all) => all.ownCaption);
-  const venue = useDisplayMode();
+  const displayMode = useDisplayMode();
   const story = open ?? libraryDoc(given?.story ?? '');
   const stepAt = fork?.cards.find(({ isStep }) => isStep)?.at;
   // Opens the run that has the rule off. This adds an entry to the browser history, so that Back returns to this screen and then to the
   // user's own run.
   const lookAround = async (at: SimTime | undefined) => {
     if (both === null) return;
-    const { scenario, damage } = both;
+    const { scenario, violation } = both;
     if (given === null) {
       showBrokenRule(page.store, null);
-      return page.controller.seek(at ?? damage.at);
+      return page.controller.seek(at ?? violation.at);
     }
     const kept = displayChoicesToCarryOver(scenario, page.store.getState());
-    await page.openDocument(scenario, { ...kept, at: at ?? damage.at, selection: null });
-    if (page.store.getState().scenario === scenario) page.store.setState({ ruleLeft: id });
+    await page.openDocument(scenario, { ...kept, at: at ?? violation.at, selection: null });
+    if (page.store.getState().scenario === scenario) page.store.setState({ openedFromRule: id });
   };
 
   return (
@@ -80,7 +80,7 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
       {header ?? <Header story={story} rule={id} />}
       <main
         className="story breaking"
-        style={cssScaleUnitStyle(venue)}
+        style={cssScaleUnitStyle(displayMode)}
         data-view="breaking"
         aria-label={say.breaking.screen}
       >

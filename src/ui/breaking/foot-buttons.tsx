@@ -24,12 +24,12 @@ function openBug({ screen, embed, scenario }: UiState): RealBug | null {
  */
 export function BackToRunButton({ rule }: { rule: RuleSpec | null }) {
   const { store } = usePage();
-  const { bug, document, ruleLeft } = useUi((state) => ({
+  const { bug, document, openedFromRule } = useUi((state) => ({
     bug: openBug(state),
     document: state.history?.present.document,
-    ruleLeft: state.ruleLeft,
+    openedFromRule: state.openedFromRule,
   }));
-  if (bug !== null && (ruleLeft === rule?.id || isDeepEqual(document, libraryDoc(bug.story))))
+  if (bug !== null && (openedFromRule === rule?.id || isDeepEqual(document, libraryDoc(bug.story))))
     return <PlayWithBugFixButton bug={bug} />;
   return (
     <button type="button" className="btn" onClick={() => showBrokenRule(store, null)} title="Esc">

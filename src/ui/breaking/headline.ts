@@ -10,26 +10,26 @@ import type { BrokenRuleResult } from './run-both.ts';
  */
 export function failureHeadline(both: BrokenRuleResult, fork: ForkExplanation | null): string {
   const { lacking, inSpite, failsAnyway } = say.breaking;
-  const damage = damageWords(both, new KeyValueFormatter(both, fork));
-  if (both.rule === null) return inSpite(damage);
-  return fork?.ending === 'harmed' ? failsAnyway : lacking(damage);
+  const violationText = violationWords(both, new KeyValueFormatter(both, fork));
+  if (both.rule === null) return inSpite(violationText);
+  return fork?.ending === 'harmed' ? failsAnyway : lacking(violationText);
 }
 
-function damageWords(
-  { scenario, damage, lostWrites, receipt, guarantee }: BrokenRuleResult,
+function violationWords(
+  { scenario, violation, lostWrites, receipt, guarantee }: BrokenRuleResult,
   quotes: KeyValueFormatter,
 ): string {
-  if (lostWrites > 0) return say.breaking.writesLost(lostWrites, disksLostIn(scenario, damage));
+  if (lostWrites > 0) return say.breaking.writesLost(lostWrites, disksLostIn(scenario, violation));
   if (receipt?.form === 'rows') return say.breaking.keysWrong(receipt.differing, receipt.claim);
   if (receipt?.found.label === 'copiedSum' && receipt.holds === false)
-    return say.breaking.tornSum(String(receipt.found.value), String(receipt.told.value));
-  return say.damage(damage.says, translateCheck(damage.check, guarantee), (key) =>
+    return say.breaking.tornSum(String(receipt.found.value), String(receipt.promised.value));
+  return say.damage(violation.says, translateCheck(violation.check, guarantee), (key) =>
     stripQuoteMarks(quotes.key(key)),
   );
 }
 
 /** Returns how many stores had lost their disks by the last unsafe recovery before the violation. */
-function disksLostIn({ commands }: ScenarioDoc, damage: TimedViolation): number {
-  const last = commands.findLastIndex((each) => each.do === 'removeFailedStores' && each.at <= damage.at);
+function disksLostIn({ commands }: ScenarioDoc, violation: TimedViolation): number {
+  const last = commands.findLastIndex((each) => each.do === 'removeFailedStores' && each.at <= violation.at);
   return new Set(commands.flatMap((each, i) => (each.do === 'loseDisk' && i < last ? each.store : []))).size;
 }

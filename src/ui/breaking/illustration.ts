@@ -33,7 +33,7 @@ const UNPICTURED = [
 /** Chooses the illustration for the violation `damage`; null if no picture explains it. `before` has the violations up to that one. */
 export function chooseIllustration(
   story: StoryDiagramSubject,
-  damage: TimedViolation,
+  violation: TimedViolation,
   question: EvidenceQuery,
   before: readonly TimedViolation[],
   rule = '',
@@ -45,12 +45,12 @@ export function chooseIllustration(
   const picture = (subject: StoryDiagramSubject): ViolationIllustration => ({
     is: 'picture',
     subject,
-    at: damage.at,
+    at: violation.at,
   });
   // If a syncpoint is already wrong when it is written, the picture of commit histories shows that as rows that cross the syncpoint's line.
   if (story.is === 'histories' && rule === 'R-SYNCPOINT-KEEP') return picture(story);
   if (question.is === 'rows') return null;
-  if (isProgressViolation(damage.says)) return { is: 'line' };
+  if (isProgressViolation(violation.says)) return { is: 'line' };
   if (question.is === 'sum') return picture({ is: 'accounts' });
   if (story.is === 'clocks' && question.is === 'read') return picture({ is: 'clocks', key: question.key });
   const isOfLeaders = before.some(({ says }) => OF_LEADERS.some((start) => says[0].startsWith(start)));

@@ -39,7 +39,7 @@ export function makeTestBrokenRuleResult(
       'the rule',
     ),
     searched: { tried: [], untried: 0 },
-    damage: STALE_READ,
+    violation: STALE_READ,
     guarantee: '',
     violations: [],
     crashes: [],

@@ -23,14 +23,14 @@ let last: { readonly key: unknown; readonly both: BrokenRuleResult | null } | nu
 
 /** Returns the open run's scenario if it is about `rule`, or was opened for that rule; else null. */
 export function currentScenarioIfForRule(
-  { scenario, ruleLeft, huntLeft }: UiState,
+  { scenario, openedFromRule, openedFromHunt }: UiState,
   rule: RuleSpec | null,
 ): ScenarioDoc | null {
   if (scenario === null || rule === null) return scenario;
   // A scenario does not list a rule that is off by default, so also check whether the run was opened from this rule's explanation or
   // search.
-  const hunted = huntLeft !== null && 'rule' in huntLeft ? huntLeft.rule : null;
-  return isScenarioForRule(rule, scenario) || [ruleLeft, hunted].includes(rule.id) ? scenario : null;
+  const hunted = openedFromHunt !== null && 'rule' in openedFromHunt ? openedFromHunt.rule : null;
+  return isScenarioForRule(rule, scenario) || [openedFromRule, hunted].includes(rule.id) ? scenario : null;
 }
 
 /** Returns the progress or the result of {@link computeBrokenRule}. */
@@ -78,7 +78,7 @@ export async function computeBrokenRule(
   if (!done.ok) return report({ error: tell(done.error) });
   const both = done.value;
   store.setState({
-    brokenRun: both && { document: both.scenario, at: Math.max(both.damage.at, both.receiptAt) },
+    brokenRun: both && { document: both.scenario, at: Math.max(both.violation.at, both.receiptAt) },
   });
   signal.addEventListener('abort', () => store.setState({ brokenRun: null }));
   report({ both });

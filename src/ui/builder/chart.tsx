@@ -37,10 +37,10 @@ export function RunChart({ size, axis }: { size: Size; axis: TimeAxis }) {
   const { drawn, former, moment } = useBuilder();
   const colours = useColours();
   const box = { ...axis.box, y: 0, h: Math.max(0, axis.box.y) };
-  const lettering = { colour: colours.ink2, size: 12 };
+  const textStyle = { colour: colours.ink2, size: 12 };
   const notes = [];
   if (drawn?.outcome.service.offered === 0)
-    notes.push(text(say.builder.noWrites, box.x + box.w / 2, box.h / 2, { ...lettering, align: 'center' }));
+    notes.push(text(say.builder.noWrites, box.x + box.w / 2, box.h / 2, { ...textStyle, align: 'center' }));
   const plot: Plot = {
     box,
     scale: scaleFor([drawn, former].filter((run) => run !== null)),

@@ -10,7 +10,7 @@ export function Legend() {
   const words = say.builder;
   const valuesOf = (id: keyof typeof METRIC_FORMATTERS) =>
     [drawn, former].map((run) => (run === null ? null : METRIC_FORMATTERS[id](run)));
-  const showsTrouble = [drawn, former].some((run) => run !== null && hasCommandsOrOutages(run));
+  const showsFaults = [drawn, former].some((run) => run !== null && hasCommandsOrOutages(run));
   const figure = (id: keyof typeof METRIC_FORMATTERS, name: string) => {
     const [value = null, was = null] = valuesOf(id);
     return (
@@ -24,8 +24,8 @@ export function Legend() {
     <p className="builder-legend" aria-live="polite">
       {figure('write', words.medianWrite)}
       {figure('slowest', words.slowestWrite)}
-      {showsTrouble && figure('gap', words.withoutService)}
-      {showsTrouble && figure('lost', words.lostWrites)}
+      {showsFaults && figure('gap', words.withoutService)}
+      {showsFaults && figure('lost', words.lostWrites)}
       {valuesOf('lag')[0] !== null && figure('lag', words.lag)}
       {valuesOf('zones')[0] !== null && figure('zones', words.acrossZones)}
       {valuesOf('cities')[0] !== null && figure('cities', words.acrossCities)}

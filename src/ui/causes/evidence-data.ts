@@ -43,7 +43,7 @@ type Holds = boolean | null;
 
 export interface ValueComparisonEvidence {
   readonly form: 'value';
-  readonly told: EvidenceValue;
+  readonly promised: EvidenceValue;
   readonly found: EvidenceValue;
   /** The relation shown between the two values. Null if they cannot be compared, as when a write was never acknowledged. */
   readonly sign: '=' | '≠' | '<' | '>' | null;
@@ -55,7 +55,7 @@ export interface ValueComparisonEvidence {
 export interface KeyComparisonRow {
   readonly key: string;
   /** The key's value upstream, to compare with the downstream value in `found`. Either is null if the key is absent. */
-  readonly told: string | null;
+  readonly promised: string | null;
   readonly found: string | null;
   readonly status: 'equal' | 'missing' | 'stale' | 'extra';
 }
@@ -76,13 +76,16 @@ export type ExpectedVersusFound = ValueComparisonEvidence | RowComparisonEvidenc
  * Returns the comparison (receipt) of a promised and a found value that should be equal. It has no verdict if `found` has neither a time
  * nor a value.
  */
-export function valueEqualityEvidence(told: EvidenceValue, found: EvidenceValue): ValueComparisonEvidence {
-  if (found.at === null && found.value === null) return inconclusiveEvidence(told, found);
-  const holds = told.value === found.value;
-  return { form: 'value', told, found, sign: holds ? '=' : '≠', holds };
+export function valueEqualityEvidence(
+  promised: EvidenceValue,
+  found: EvidenceValue,
+): ValueComparisonEvidence {
+  if (found.at === null && found.value === null) return inconclusiveEvidence(promised, found);
+  const holds = promised.value === found.value;
+  return { form: 'value', promised, found, sign: holds ? '=' : '≠', holds };
 }
 
 /** Returns a comparison (receipt) without a verdict, for when no answer came: that is neither right nor wrong. */
-export function inconclusiveEvidence(told: EvidenceValue, found: EvidenceValue): ValueComparisonEvidence {
-  return { form: 'value', told, found, sign: null, holds: null };
+export function inconclusiveEvidence(promised: EvidenceValue, found: EvidenceValue): ValueComparisonEvidence {
+  return { form: 'value', promised, found, sign: null, holds: null };
 }

@@ -147,11 +147,11 @@ export function orderOrProgressEvidence(
   if (order === null) return null;
   const [bound, next, nextAt] = isReported ? [...order.reported, at] : pairNear(order, at, records);
   const shown = (value: number | null) => (value === null || order.isPlain ? value : shortTs(value as Ts));
-  const told: EvidenceValue = { label: order.labels[0], at: null, value: shown(bound) };
+  const promised: EvidenceValue = { label: order.labels[0], at: null, value: shown(bound) };
   const found: EvidenceValue = { label: order.labels[1], at: nextAt, value: shown(next) };
-  if (bound === null || next === null) return inconclusiveEvidence(told, found);
+  if (bound === null || next === null) return inconclusiveEvidence(promised, found);
   const sign = signOf(bound, next);
-  return { form: 'value', told, found, sign, holds: !isReported && sign !== (order.isLimit ? '<' : '>') };
+  return { form: 'value', promised, found, sign, holds: !isReported && sign !== (order.isLimit ? '<' : '>') };
 }
 
 function signOf(a: number, b: number): '<' | '=' | '>' {
@@ -176,13 +176,13 @@ function pairNear(order: Order, moment: SimTime, records: readonly TraceRecord[]
   return pair[1] === null ? ([bound, null, null] as const) : pair;
 }
 
-function waitOf({ at, outcome }: Frame): Pick<ValueComparisonEvidence, 'told' | 'found' | 'waitUs'> {
+function waitOf({ at, outcome }: Frame): Pick<ValueComparisonEvidence, 'promised' | 'found' | 'waitUs'> {
   const { lagMs = null, overtaken } = mostLaggingDelivery(outcome.delivery, 'changefeed') ?? {};
   const seconds = (us: number) => `${(us / 1e6).toFixed(1)} s`;
   const copiedUpTo =
     lagMs === null || overtaken !== undefined ? '–' : seconds(Math.max(0, at - lagMs * US_PER_MS));
   return {
-    told: { label: 'now', at: null, value: seconds(at) },
+    promised: { label: 'now', at: null, value: seconds(at) },
     found: { label: 'copiedUpTo', at: null, value: copiedUpTo },
     ...(lagMs !== null && { waitUs: lagMs * US_PER_MS }),
   };

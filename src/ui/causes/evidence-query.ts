@@ -212,7 +212,7 @@ function viewReceipt(
   const right = expected.get(commit.epoch);
   return {
     form: 'value',
-    told: { label: 'defined', of: view, at: null, value: right ?? rows },
+    promised: { label: 'defined', of: view, at: null, value: right ?? rows },
     found: {
       label: firstTrueKey({ otherRows: right === rows, overdrawn: rows < 0 }, 'published'),
       of: view,

@@ -118,7 +118,7 @@ export function readVersusWriteEvidence(
     same !== seen &&
     same.since <= read.at &&
     same.at > read.at
-    ? { ...receipt, told: slipOf(same, read.at), sign: null }
+    ? { ...receipt, promised: slipOf(same, read.at), sign: null }
     : receipt;
 }
 

@@ -82,17 +82,17 @@ export function compareReplicatedKeys(
   const [upTo, asOf] = boundsOf(claim, records, now);
   const [here, there] = [newest(writes, 'upstream', upTo), newest(writes, 'recovery', asOf)];
   return [...new Set([...here.keys(), ...there.keys()])].sort().flatMap((key): KeyComparisonRow[] => {
-    const [owed, copy] = [here.get(key), there.get(key)];
-    const version = owed ?? copy;
+    const [original, copy] = [here.get(key), there.get(key)];
+    const version = original ?? copy;
     // Skip rows that belong to the downstream cluster itself, such as the table of syncpoints.
-    if (version === undefined || (owed === undefined && version.sourceTs === TS_ZERO)) return [];
+    if (version === undefined || (original === undefined && version.sourceTs === TS_ZERO)) return [];
     const found = copy?.value ?? null;
     // The downstream copy may legitimately be newer than the checkpoint.
-    const isAhead = claim.is === 'checkpoint' && copy !== undefined && copy.sourceTs > (owed?.ts ?? 0);
-    const told = isAhead ? found : (owed?.value ?? null);
-    const present = told === null ? 'extra' : 'stale';
+    const isAhead = claim.is === 'checkpoint' && copy !== undefined && copy.sourceTs > (original?.ts ?? 0);
+    const promised = isAhead ? found : (original?.value ?? null);
+    const present = promised === null ? 'extra' : 'stale';
     const wrong = found === null ? 'missing' : present;
-    return [{ key, told, found, status: told === found ? 'equal' : wrong }];
+    return [{ key, promised, found, status: promised === found ? 'equal' : wrong }];
   });
 }
 
@@ -104,7 +104,12 @@ export function replicatedRowsEvidence(
   const differing = all.filter(({ status }) => status !== 'equal').length;
   const rows = keys.map((key): KeyComparisonRow => {
     const row = all.find((each) => each.key === key);
-    return { key, told: row?.told ?? null, found: row?.found ?? null, status: row?.status ?? 'equal' };
+    return {
+      key,
+      promised: row?.promised ?? null,
+      found: row?.found ?? null,
+      status: row?.status ?? 'equal',
+    };
   });
   return { form: 'rows', claim: claim.is, differing, rows, holds: all.length === 0 ? null : differing === 0 };
 }

@@ -39,12 +39,12 @@ function shown(value: EvidenceValue['value'], other: EvidenceValue['value']): st
 }
 
 function OneValue({ receipt }: { receipt: ValueComparisonEvidence }) {
-  const { told, found, sign, waitUs } = receipt;
+  const { promised, found, sign, waitUs } = receipt;
   return (
     <div className="receipt-value">
-      <SlipCard slip={told} other={found.value} />
+      <SlipCard slip={promised} other={found.value} />
       <span className="receipt-sign">{sign ?? SIGNS[verdictOf(receipt)]}</span>
-      <SlipCard slip={found} other={told.value} waitUs={waitUs} />
+      <SlipCard slip={found} other={promised.value} waitUs={waitUs} />
     </div>
   );
 }
@@ -106,7 +106,7 @@ function Rows({ receipt: { claim, differing, rows, holds } }: { receipt: RowComp
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ key, told, found, status }) => (
+          {rows.map(({ key, promised, found, status }) => (
             <tr key={key}>
               <th scope="row">
                 {keyInSentence(
@@ -114,9 +114,9 @@ function Rows({ receipt: { claim, differing, rows, holds } }: { receipt: RowComp
                   rows.map((row) => row.key),
                 )}
               </th>
-              <td>{shown(told, found)}</td>
+              <td>{shown(promised, found)}</td>
               <td className="receipt-sign">{status === 'equal' ? '=' : '≠'}</td>
-              <td data-found="">{shown(found, told)}</td>
+              <td data-found="">{shown(found, promised)}</td>
               <td data-status="">{status === 'equal' ? '' : words.statuses[status]}</td>
             </tr>
           ))}

@@ -26,11 +26,11 @@ function gridOf(plot: Plot, colours: Palette): { labels: Shape[]; lines: Shape[]
   const ticks = scale
     .ticks(box.h / tickPx)
     .map((value) => ({ words: label(value), y: yOfValue(plot, value) }));
-  const lettering = { ...halo, colour: colours.ink2, size: 12, align: 'right' } as const;
+  const textStyle = { ...halo, colour: colours.ink2, size: 12, align: 'right' } as const;
   return {
     // Keep labels below the panel's top edge: a label across the edge looks cut off.
     labels: ticks.map(({ words, y }) =>
-      text(words, box.x - 7, hasPanel ? Math.max(y, box.y + 5) : y, lettering),
+      text(words, box.x - 7, hasPanel ? Math.max(y, box.y + 5) : y, textStyle),
     ),
     // No grid line at the panel's top edge, which is a line already.
     lines: ticks

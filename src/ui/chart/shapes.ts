@@ -43,8 +43,8 @@ export interface PanelShape extends ShapeStyle {
   readonly shapes: readonly Shape[];
 }
 
-export function text(words: string, x: number, y: number, lettering: TextStyle): Shape {
-  return { ...lettering, is: 'text', words, x, y };
+export function text(words: string, x: number, y: number, textStyle: TextStyle): Shape {
+  return { ...textStyle, is: 'text', words, x, y };
 }
 
 export function horizontalLineShape(from: number, to: number, y: number, style: ShapeStyle & Stroke): Shape {

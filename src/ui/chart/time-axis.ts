@@ -34,17 +34,17 @@ export function ticksOnTimeAxis(axis: TimeAxis): Tick[] {
 export function tickLabelShapes(axis: TimeAxis, colours: Palette): Shape[] {
   const { box, clock } = axis;
   const y = box.y + box.h / 2 + 1;
-  const lettering = { colour: colours.ink2, size: 12 };
+  const textStyle = { colour: colours.ink2, size: 12 };
   const shapesOf = ({ x, words }: Tick) => [
     verticalLineShape(x, box.y, box.y + 3, { colour: colours.ink3 }),
-    text(words, x, y, { ...lettering, align: x > box.x + box.w - LABEL_PX / 2 ? 'right' : 'center' }),
+    text(words, x, y, { ...textStyle, align: x > box.x + box.w - LABEL_PX / 2 ? 'right' : 'center' }),
   ];
   if (clock === undefined) return ticksOnTimeAxis(axis).flatMap(shapesOf);
-  const nameEnd = box.x + textWidth(clock.name, { px: lettering.size, weight: 600 }) + 6;
+  const nameEnd = box.x + textWidth(clock.name, { px: textStyle.size, weight: 600 }) + 6;
   const clear = ticksOnTimeAxis(axis).filter(
     ({ x }) => x > nameEnd + LABEL_PX && x < box.x + box.w - LABEL_PX,
   );
-  return [text(clock.name, box.x, y, { ...lettering, weight: 600 }), ...clear.flatMap(shapesOf)];
+  return [text(clock.name, box.x, y, { ...textStyle, weight: 600 }), ...clear.flatMap(shapesOf)];
 }
 
 /** Returns the time axis drawn as a slider track, with the tick labels on the track. */
@@ -61,7 +61,7 @@ export function sliderTrackShapes(
     0,
     colours.line,
   );
-  const lettering = { colour: colours.ink2, size: 11.5, mono: true, align: 'center' } as const;
+  const textStyle = { colour: colours.ink2, size: 11.5, mono: true, align: 'center' } as const;
   return [
     roundedPanelShape(track, track.h, colours.shade, [filled]),
     ...ticksOnTimeAxis(axis)
@@ -69,7 +69,7 @@ export function sliderTrackShapes(
         ({ x }) =>
           x > box.x + LABEL_PX && x < box.x + box.w - coveredPx - LABEL_PX && Math.abs(x - knobX) > KNOB_PX,
       )
-      .map(({ x, words }) => text(words, x, box.y + box.h / 2, lettering)),
+      .map(({ x, words }) => text(words, x, box.y + box.h / 2, textStyle)),
   ];
 }
 

@@ -46,7 +46,7 @@ export function CompareWithVariantTool() {
 function Comparison({ scenario }: { scenario: ScenarioDoc }) {
   const page = usePage();
   const { store } = page;
-  const [start] = useState(() => parseChanges(store.getState().compared));
+  const [start] = useState(() => parseChanges(store.getState().variantFlags));
   const [changes, setChanges] = useState<VariantChanges>(start.ok ? start.value : NO_VARIANT_CHANGES);
   const progress = useUi((state) => state.variant);
   const [until, setUntil] = useState(() => {
@@ -64,7 +64,7 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
     stop();
     setLinkError(null);
     setChanges(next);
-    store.setState({ compared: formatChanges(next) });
+    store.setState({ variantFlags: formatChanges(next) });
   };
   const example = useMemo(() => exampleVariantFor(scenario), [scenario]);
   const runButton = useRef<HTMLButtonElement>(null);

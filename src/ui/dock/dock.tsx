@@ -15,17 +15,17 @@ export function Dock() {
   const shown = useUi((state) => state.tool);
   const hasSelection = useUi((state) => state.selection !== null);
   const height = useDockPx();
-  const venue = useDisplayMode(height);
-  const { isPhone } = venue;
+  const displayMode = useDisplayMode(height);
+  const { isPhone } = displayMode;
   const isSplit = hasSelection && !isPhone && shown !== null && shown !== 'inspector';
   return (
     <section
       className="dock"
-      style={{ ...cssScaleUnitStyle(venue), height }}
+      style={{ ...cssScaleUnitStyle(displayMode), height }}
       aria-label={say.dock.title}
       data-view="details"
       data-open={shown !== null || undefined}
-      data-resting={(venue.isTalk && venue.isStill) || undefined}
+      data-resting={(displayMode.isTalk && displayMode.isStill) || undefined}
     >
       <h2 className="sr-only">{say.dock.title}</h2>
       {shown !== null && <Splitter />}

@@ -140,8 +140,8 @@ function paintBoundaries(
     const y = Math.round(plot.y + b * bandH) + 0.5;
     let since = -1;
     for (let column = 0; column <= heat.columns; column++) {
-      const at = column * heat.bands + b;
-      const apart = column < heat.columns && heat.regions[at] !== heat.regions[at - 1];
+      const index = column * heat.bands + b;
+      const apart = column < heat.columns && heat.regions[index] !== heat.regions[index - 1];
       if (apart && since < 0) since = column;
       if (!apart && since >= 0) {
         ctx.moveTo(plot.x + since * columnW, y);

@@ -214,10 +214,10 @@ function Blame({ find, plan }: { find: FailingTrial; plan: HuntPlan }) {
   ) : null;
 }
 
-export function FailureCard({ shown: { state, damage, plan } }: { shown: HuntSessionState }) {
+export function FailureCard({ shown: { state, picture, plan } }: { shown: HuntSessionState }) {
   const words = say.hunt.damage;
   const finding = state.shrunk?.finding;
-  const says = damage?.says ?? finding?.says ?? null;
+  const says = picture?.says ?? finding?.says ?? null;
   const { goal } = plan;
   const found =
     finding?.check === GOAL_MET_CHECK_ID && goal.on === 'lag'
@@ -231,11 +231,11 @@ export function FailureCard({ shown: { state, damage, plan } }: { shown: HuntSes
       note={finding === undefined ? words.waiting : words.at(formatTimeToMs(finding.at))}
     >
       <div className="hunt-picture">
-        {damage !== null &&
-          ('receipt' in damage.shown ? (
-            <ExpectedVersusFoundView receipt={damage.shown.receipt} />
+        {picture !== null &&
+          ('receipt' in picture.shown ? (
+            <ExpectedVersusFoundView receipt={picture.shown.receipt} />
           ) : (
-            <StoryDiagram picture={damage.shown.picture} />
+            <StoryDiagram picture={picture.shown.picture} />
           ))}
       </div>
       {what !== undefined && (

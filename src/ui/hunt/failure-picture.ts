@@ -38,21 +38,24 @@ export async function replayForFailurePicture(
   try {
     const loaded = await engine.load(scenario, null, traceKindsToShowViolation(scenario));
     if (!loaded.ok) throw new Error(loaded.error);
-    const damage = finding.says === null ? null : await findViolation(engine, scenario, [finding.check]);
-    const at = damage?.at ?? finding.at;
+    const violation = finding.says === null ? null : await findViolation(engine, scenario, [finding.check]);
+    const at = violation?.at ?? finding.at;
     await advanceRunTo(engine, at);
     const stalled = whatStalls(finding, goal);
     let subject = stalled ?? diagramSubjectFor(scenario);
-    if (damage !== null && stalled === null) {
-      const { question, receipt } = await fetchViolationEvidence(engine, scenario, damage);
-      const cause = chooseIllustration(subject, damage, question, [damage]);
+    if (violation !== null && stalled === null) {
+      const { question, receipt } = await fetchViolationEvidence(engine, scenario, violation);
+      const cause = chooseIllustration(subject, violation, question, [violation]);
       if (cause?.is === 'picture') subject = cause.subject;
       else if (question.is !== 'promise' && receipt !== null)
-        return { shown: { receipt }, says: damage.says };
+        return { shown: { receipt }, says: violation.says };
     }
     const records = await fetchRecordsForDiagram(subject, at, (filter) => engine.trace(filter));
     const { frame } = await engine.seek(at, BUDGET_MS);
-    return { shown: { picture: pictureDataAt(subject, frame, records) }, says: damage?.says ?? finding.says };
+    return {
+      shown: { picture: pictureDataAt(subject, frame, records) },
+      says: violation?.says ?? finding.says,
+    };
   } finally {
     engine.close();
   }

@@ -38,7 +38,7 @@ const viewpointBefore = (at: SimTime) => ({ at: Math.max(0, at - LEAD_US), selec
  */
 export function HuntScreen({ request }: { request: HuntRequest }) {
   const page = usePage();
-  const venue = useDisplayMode();
+  const displayMode = useDisplayMode();
   const session = useMemo(() => huntSessionFor(page, request), [page, request]);
   const shown = useStore(session.store);
   const { plan, state, error } = shown;
@@ -55,7 +55,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
   const watch = async (scenario: ScenarioDoc, at: SimTime, breaking: string | null = null) => {
     await page.openDocument(scenario, viewpointBefore(at), breaking === null);
     if (page.store.getState().scenario === scenario)
-      page.store.setState({ huntLeft: request, screen: withBrokenRuleScreen(RUN_SCREEN, breaking) });
+      page.store.setState({ openedFromHunt: request, screen: withBrokenRuleScreen(RUN_SCREEN, breaking) });
   };
   const watchFailure = ({ scenario, finding }: FailingRun) => {
     const isRules = state.find?.control === 'clean' && finding.says !== null;
@@ -73,7 +73,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
       <HuntHeader title={titleOf(plan)} failing={failing} />
       <main
         className="story hunt"
-        style={cssScaleUnitStyle(venue)}
+        style={cssScaleUnitStyle(displayMode)}
         data-view="hunt"
         data-phase={state.phase}
         aria-label={say.header.hunt}
@@ -220,8 +220,8 @@ function titleOf(plan: HuntPlan): string {
 /** The header of the search for failures. Its Copy link button links to the failing run, and is disabled until there is one. */
 function HuntHeader({ title, failing }: { title: string; failing: FailingRun | null }) {
   const page = usePage();
-  const copyLink = ({ scenario, finding, print }: FailingRun) =>
-    page.copyLink(runAddress(scenario, { at: finding.at, selection: null, look: 'story' }, print));
+  const copyLink = ({ scenario, finding, linkFingerprint }: FailingRun) =>
+    page.copyLink(runAddress(scenario, { at: finding.at, selection: null, look: 'story' }, linkFingerprint));
   const link = (
     <button
       type="button"

@@ -37,7 +37,7 @@ export interface HuntSessionState {
   /** The trial runs from before the user pressed "Hunt on" to continue the search. */
   readonly earlier: TrialsSoFar;
   /** The illustration of the failure; null until shrinking is over and the illustration has been computed. */
-  readonly damage: FailurePicture | null;
+  readonly picture: FailurePicture | null;
   readonly error: string | null;
 }
 
@@ -122,7 +122,7 @@ export class HuntSession {
       ...(saved?.key === keyOf(request)
         ? saved
         : { plan, state: initialHuntState(plan), earlier: NO_TRIALS }),
-      damage: null,
+      picture: null,
       error: null,
     }));
   }
@@ -131,7 +131,7 @@ export class HuntSession {
     const { plan, state, earlier } = this.store.getState();
     if (this.pool !== null) this.pool.resume();
     else if (state.phase !== 'done') void this.run(plan, earlier);
-    if (this.store.getState().damage === null) void this.draw();
+    if (this.store.getState().picture === null) void this.draw();
   }
 
   pause(): void {
@@ -160,12 +160,12 @@ export class HuntSession {
     this.drawing = new AbortController();
     const { signal } = this.drawing;
     try {
-      const damage = await replayForFailurePicture(
+      const picture = await replayForFailurePicture(
         () => this.page.startSpareEngine(signal),
         failing,
         plan.goal,
       );
-      this.store.setState({ damage });
+      this.store.setState({ picture });
     } catch (error) {
       if (!signal.aborted) this.fail(error);
     }
@@ -196,7 +196,7 @@ export class HuntSession {
       if (state.phase === 'done') this.save();
       if (isNew) void this.draw();
     };
-    this.store.setState({ plan, earlier, state: initialHuntState(plan), damage: null, error: null });
+    this.store.setState({ plan, earlier, state: initialHuntState(plan), picture: null, error: null });
     this.save();
     try {
       const ended = await hunt(plan, pool.runJobs, onState);

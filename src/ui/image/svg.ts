@@ -120,9 +120,9 @@ function gradientOf({ backgroundImage }: CSSStyleDeclaration, into: Element): st
   const end = period * Math.SQRT1_2;
   const repeated = { x2: end, y2: end, gradientUnits: 'userSpaceOnUse', spreadMethod: 'repeat' };
   const gradient = add(into, 'linearGradient', { id, ...(isHatching && repeated) });
-  for (const [index, [, colour = '', at = index]] of stops.entries())
+  for (const [index, [, colour = '', offset = index]] of stops.entries())
     add(gradient, 'stop', {
-      offset: Number(at) / period,
+      offset: Number(offset) / period,
       'stop-color': rgba(colour).replace('none', 'transparent'),
     });
   return `url(#${id})`;

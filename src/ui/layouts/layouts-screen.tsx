@@ -166,10 +166,10 @@ function Table(view: View) {
 function OneAtATime(view: View) {
   const { columns, request, opened } = view;
   const pages = [null, ...FAILURE_KINDS];
-  const [at, go] = useState(pages.indexOf('city'));
-  const kind = pages[at] ?? null;
+  const [position, go] = useState(pages.indexOf('city'));
+  const kind = pages[position] ?? null;
   const words = say.layouts;
-  const turn = (by: number) => go((at + by + pages.length) % pages.length);
+  const turn = (by: number) => go((position + by + pages.length) % pages.length);
   return (
     <>
       <nav className="layouts-pager" aria-label={words.pages}>
@@ -177,7 +177,8 @@ function OneAtATime(view: View) {
           <ChevronLeft size={18} />
         </button>
         <b aria-live="polite">
-          {kind === null ? words.atRest : words.rows[kind]} <small>{words.page(at + 1, pages.length)}</small>
+          {kind === null ? words.atRest : words.rows[kind]}{' '}
+          <small>{words.page(position + 1, pages.length)}</small>
         </b>
         <button type="button" aria-label={words.next} onClick={() => turn(1)}>
           <ChevronRight size={18} />

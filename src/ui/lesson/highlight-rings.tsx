@@ -20,9 +20,9 @@ const HIGHLIGHTED = 'path, .stage-zone, .stage-store, .stage-capture';
  * Highlights whatever a reference names, usually with a ring: an entity by its `data-ref`, or a part of a picture by one of its
  * `data-parts`.
  */
-export function HighlightRings({ at }: { at: string | undefined }) {
+export function HighlightRings({ target }: { target: string | undefined }) {
   const anchor = useRef<HTMLSpanElement>(null);
-  const refs = useUi(({ shown }) => (at === undefined ? [] : refsDrawnForEntity(at, shown)));
+  const refs = useUi(({ shown }) => (target === undefined ? [] : refsDrawnForEntity(target, shown)));
   const [rings, setRings] = useState<readonly Rect[]>([]);
   useEffect(() => {
     const screen = anchor.current?.closest('main');

@@ -16,16 +16,16 @@ import { translateStory } from '../strings/index.ts';
  */
 const SETTLES_US = { answer: 300 * US_PER_MS, question: 1_000 * US_PER_MS };
 
-type Told = ReturnType<typeof useTrueAnswer>;
+type Answer = ReturnType<typeof useTrueAnswer>;
 
 /**
  * Returns the sentence that replaces the question of a lesson's "Your turn" exercise; null while the question is shown. An outdated answer
  * gets the kind `passed`: it fades, but keeps its space.
  */
-export function useExerciseAnswer(lesson: Lesson): Told {
+export function useExerciseAnswer(lesson: Lesson): Answer {
   const answer = useTrueAnswer(lesson);
   const { store } = usePage();
-  const [told, setTold] = useState(answer);
+  const [shown, setShown] = useState(answer);
   const [state, setState] = useState({ kind: answer?.kind, since: 0 });
   const settlesUs = answer === null ? SETTLES_US.question : SETTLES_US.answer;
   // Use the absolute difference, since a replay moves the playhead back in time.
@@ -36,9 +36,12 @@ export function useExerciseAnswer(lesson: Lesson): Told {
         settlesUs * playbackRateAt(playbackSpeedRangesOf(ui, []), ui.shownAt, 1),
   );
   if (state.kind !== answer?.kind) setState({ kind: answer?.kind, since: store.getState().shownAt });
-  else if (!isDeepEqual(told, answer) && (hasLasted || lesson.press === null || told?.kind === answer?.kind))
-    setTold(answer);
-  return told === null || told.kind === answer?.kind ? told : { ...told, kind: 'passed', points: '' };
+  else if (
+    !isDeepEqual(shown, answer) &&
+    (hasLasted || lesson.press === null || shown?.kind === answer?.kind)
+  )
+    setShown(answer);
+  return shown === null || shown.kind === answer?.kind ? shown : { ...shown, kind: 'passed', points: '' };
 }
 
 function useTrueAnswer(lesson: Lesson) {

@@ -111,11 +111,11 @@ export function AllMessagesDiagram({ note, isBehind, children }: Props) {
     selection: all.selection,
     familiesOff: all.familiesOff,
   }));
-  const { spaceTime: piece, shown: frame, selection } = state;
+  const { spaceTime: diagram, shown: frame, selection } = state;
   const chosen = messageOfRef(selection);
   const causality = useMemo(
-    () => (piece === null || chosen === null ? null : causalRelationsOfItem(piece, chosen)),
-    [piece, chosen],
+    () => (diagram === null || chosen === null ? null : causalRelationsOfItem(diagram, chosen)),
+    [diagram, chosen],
   );
   const layout = useMemo(() => layoutOf(state, size), [state, size]);
   const canvas = useMemo(
@@ -147,7 +147,7 @@ export function AllMessagesDiagram({ note, isBehind, children }: Props) {
     [size, layout, causality, hovered],
   );
 
-  const { visit, messageAt } = useDiagramInput(pane, { layout, piece, chosen, causality }, setHover);
+  const { visit, messageAt } = useDiagramInput(pane, { layout, diagram, chosen, causality }, setHover);
 
   return (
     <section
@@ -177,22 +177,22 @@ export function AllMessagesDiagram({ note, isBehind, children }: Props) {
                 isSelected={processOfRef(selection ?? '', frame) === lane.row.id}
               />
             ))}
-            {piece === null && (
+            {diagram === null && (
               <p className="chart-voice absolute inset-0 flex items-center justify-center text-[15px] text-ink-3">
                 {say.spacetime.waiting}
               </p>
             )}
-            {piece !== null && layout?.arrows.length === 0 && (
+            {diagram !== null && layout?.arrows.length === 0 && (
               <p className="chart-voice pointer-events-none absolute top-[20px] left-[120px] bg-panel px-1 text-[15px] text-ink-3">
-                {say.spacetime.none(formatAxisTickMs((piece.to - piece.from) / US_PER_MS))}
+                {say.spacetime.none(formatAxisTickMs((diagram.to - diagram.from) / US_PER_MS))}
               </p>
             )}
             {hover !== null && <HoverCard hover={hover} canvas={canvas} />}
           </div>
         </div>
       </ActionsMenu>
-      {piece !== null && causality !== null && (
-        <CausalChainRow piece={piece} causality={causality} choose={visit} />
+      {diagram !== null && causality !== null && (
+        <CausalChainRow diagram={diagram} causality={causality} choose={visit} />
       )}
     </section>
   );

@@ -24,13 +24,13 @@ export function causalRelationsOfItem(diagram: SpaceTimeDiagramData, chosen: num
   const { items } = diagram;
   const place = new Map<number, number>();
   items.forEach((item, index) => place.set(item.seq, index));
-  const at = place.get(chosen);
-  if (at === undefined) return pendingCausality(diagram, chosen, place);
+  const position = place.get(chosen);
+  if (position === undefined) return pendingCausality(diagram, chosen, place);
   return {
-    causes: chainTo(items, place, at),
-    effects: effectsOf(items, chosen, at),
-    past: pastOf(items, place, at),
-    future: futureOf(items, place, at),
+    causes: chainTo(items, place, position),
+    effects: effectsOf(items, chosen, position),
+    past: pastOf(items, place, position),
+    future: futureOf(items, place, position),
   };
 }
 
@@ -51,38 +51,42 @@ function pendingCausality(
   };
 }
 
-function chainTo(items: readonly SpaceTimeItem[], place: ReadonlyMap<number, number>, at: number): number[] {
+function chainTo(
+  items: readonly SpaceTimeItem[],
+  place: ReadonlyMap<number, number>,
+  index: number,
+): number[] {
   const chain: number[] = [];
-  for (let item = items[at]; item !== undefined; item = items[place.get(item.cause) ?? -1])
+  for (let item = items[index]; item !== undefined; item = items[place.get(item.cause) ?? -1])
     chain.push(item.seq);
   return chain.reverse();
 }
 
-function effectsOf(items: readonly SpaceTimeItem[], chosen: number, at: number): Set<number> {
+function effectsOf(items: readonly SpaceTimeItem[], chosen: number, index: number): Set<number> {
   const made = new Set([chosen]);
-  for (const item of items.slice(at + 1)) if (made.has(item.cause)) made.add(item.seq);
+  for (const item of items.slice(index + 1)) if (made.has(item.cause)) made.add(item.seq);
   made.delete(chosen);
   return made;
 }
 
 /**
- * Returns the items that happened before item `at`. Walking backwards, it adds each process's earlier items, and follows each delivered
+ * Returns the items that happened before item `position`. Walking backwards, it adds each process's earlier items, and follows each delivered
  * message to its sender.
  */
 function pastOf(
   items: readonly SpaceTimeItem[],
   place: ReadonlyMap<number, number>,
-  at: number,
+  position: number,
 ): Set<number> {
   const past = new Set<number>();
   const until = new Map<string, number>();
   const reach = (process: string, index: number) =>
     until.set(process, Math.max(until.get(process) ?? -1, index));
-  reach(items[at]?.process ?? '', at);
-  for (let i = at; i >= 0; i--) {
+  reach(items[position]?.process ?? '', position);
+  for (let i = position; i >= 0; i--) {
     const item = items[i] as SpaceTimeItem;
     if (i > (until.get(item.process) ?? -1)) continue;
-    if (i !== at) past.add(item.seq);
+    if (i !== position) past.add(item.seq);
     const sender = item.message === null || item.message.dropped ? undefined : place.get(item.cause);
     if (item.message !== null && sender !== undefined) reach(item.message.from, sender);
   }
@@ -92,11 +96,11 @@ function pastOf(
 function futureOf(
   items: readonly SpaceTimeItem[],
   place: ReadonlyMap<number, number>,
-  at: number,
+  index: number,
 ): Set<number> {
   const future = new Set<number>();
-  const since = new Map<string, number>([[items[at]?.process ?? '', at]]);
-  for (let i = at + 1; i < items.length; i++) {
+  const since = new Map<string, number>([[items[index]?.process ?? '', index]]);
+  for (let i = index + 1; i < items.length; i++) {
     const item = items[i] as SpaceTimeItem;
     const sent = item.message === null || item.message.dropped ? undefined : place.get(item.cause);
     const fromFuture =

@@ -29,7 +29,7 @@ test('a card has the real name with its fields, the way and the time', () => {
       to: 'store-2',
       at: 3_000_000,
       dueAt: 3_000_800,
-      fate: 'lost',
+      outcome: 'lost',
     }),
   ).toEqual(['MsgTimeoutNow · term 6', 'ts 364 ms · 3', 'store 1 → store 2', '3.000 s · lost in flight']);
 });

@@ -37,11 +37,11 @@ interface Sent {
   readonly to: ProcessId;
   readonly at: SimTime;
   readonly dueAt: SimTime;
-  readonly fate: 'arrives' | 'lost' | 'waits';
+  readonly outcome: 'arrives' | 'lost' | 'waits';
 }
 
 /** Returns the lines of a message's hover card: its real name and fields, its sender and receiver, and its timing. */
-export function messageHoverCardLines({ content, from, to, at, dueAt, fate }: Sent): string[] {
+export function messageHoverCardLines({ content, from, to, at, dueAt, outcome }: Sent): string[] {
   const { dropped, waits, took } = say.spacetime;
   // A formatted timestamp contains spaces and a dot, like the separator of fields, so it gets its own line.
   const facts = (isTs: boolean) =>
@@ -52,6 +52,6 @@ export function messageHoverCardLines({ content, from, to, at, dueAt, fate }: Se
     [content.name, ...facts(false)].filter(Boolean).join(' · '),
     ...facts(true),
     withDisplayNames(`${from} → ${to}`),
-    `${formatTimeToMs(at)} · ${{ lost: dropped, waits, arrives: took(formatDuration(dueAt - at)) }[fate]}`,
+    `${formatTimeToMs(at)} · ${{ lost: dropped, waits, arrives: took(formatDuration(dueAt - at)) }[outcome]}`,
   ].filter(Boolean);
 }

@@ -29,7 +29,7 @@ export interface SpaceTimeArrow {
 
 export interface EventMark {
   readonly note: SpaceTimeNote;
-  readonly at: Point;
+  readonly point: Point;
   readonly major: boolean;
 }
 
@@ -176,7 +176,7 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
       .filter(({ event }) => filter.region === null || event.kind !== 'raft.role-changed')
       .map((note) => ({
         note,
-        at: { x: scale.x(note.at), y: yOf.get(note.process) ?? 0 },
+        point: { x: scale.x(note.at), y: yOf.get(note.process) ?? 0 },
         major: isMajorEvent(note.event.kind),
       })),
     ticks: scale.ticks,
@@ -276,7 +276,7 @@ export function eventMarkAt(layout: SpaceTimeLayout, point: Point): EventMark | 
   let best: EventMark | null = null;
   let least = 8;
   for (const mark of layout.notes) {
-    const distance = Math.hypot(mark.at.x - point.x, mark.at.y - point.y) - (mark.major ? 2 : 0);
+    const distance = Math.hypot(mark.point.x - point.x, mark.point.y - point.y) - (mark.major ? 2 : 0);
     if (distance < least) {
       least = distance;
       best = mark;

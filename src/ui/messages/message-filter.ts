@@ -39,10 +39,10 @@ export function currentMessageFilter(
 }
 
 export function filteredMessages(
-  piece: SpaceTimeDiagramData,
+  diagram: SpaceTimeDiagramData,
   { region, process, hidden, familiesOff, showsPd }: MessageFilter,
 ): SpaceTimeMessage[] {
-  return [...piece.items.flatMap(({ message }) => message ?? []), ...piece.pending].filter(
+  return [...diagram.items.flatMap(({ message }) => message ?? []), ...diagram.pending].filter(
     ({ from, to, family, region: about }) =>
       !familiesOff.includes(family) &&
       (showsPd || !isPdOrEtcd(from) || !isPdOrEtcd(to)) &&
@@ -70,10 +70,10 @@ export async function seekToAdjacentMessage(controller: Controller, by: 1 | -1):
       const [from, to] =
         by === 1 ? [now, Math.min(state.untilUs, now + reach)] : [Math.max(0, now - reach), now];
       if (to > state.newest) await engine.seek(to, SEARCH_MS);
-      const piece = await engine.spaceTime(from, to, filter.region ?? 0);
-      const arrivals = filteredMessages(piece, filter)
+      const diagram = await engine.spaceTime(from, to, filter.region ?? 0);
+      const arrivals = filteredMessages(diagram, filter)
         .map(({ dueAt }) => dueAt)
-        .filter((at) => (at - now) * by > 0 && at <= piece.to);
+        .filter((at) => (at - now) * by > 0 && at <= diagram.to);
       if (arrivals.length > 0) return arrivals.reduce((a, b) => (by * (b - a) < 0 ? b : a));
     }
     return null;

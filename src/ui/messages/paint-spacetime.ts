@@ -61,7 +61,7 @@ export function paintSpaceTime(
   // The areas that labels must avoid: the bars, and the marks of major events.
   const taken = [
     ...layout.bars.map(boxOf),
-    ...layout.notes.filter(({ major }) => major).map(({ at }) => rect(at.x - 3, at.y - 3, 6, 6)),
+    ...layout.notes.filter(({ major }) => major).map(({ point }) => rect(point.x - 3, point.y - 3, 6, 6)),
   ];
   for (const bar of layout.bars.toSorted((a, b) => Number(a.role !== null) - Number(b.role !== null)))
     paintBar(ctx, bar, colours, taken);
@@ -344,7 +344,7 @@ function paintNotes(
   for (const mark of layout.notes) paintNote(ctx, mark, options, colours);
   for (const mark of layout.notes) {
     if (!mark.major) continue;
-    const { x, y } = mark.at;
+    const { x, y } = mark.point;
     ctx.fillStyle = mark.note.event.kind === 'check.violated' ? colours.bad : colours.ink2;
     const places = (w: number) =>
       [x + 7, x - 7 - w]
@@ -356,7 +356,7 @@ function paintNotes(
 
 function paintNote(
   ctx: CanvasContext,
-  { note, at, major }: EventMark,
+  { note, point, major }: EventMark,
   options: SpaceTimeOptions,
   colours: Palette,
 ): void {
@@ -368,12 +368,12 @@ function paintNote(
   ctx.fillStyle = colours[firstTrueKey({ bad, ink: major }, 'ink3')];
   ctx.beginPath();
   if (major) {
-    ctx.moveTo(at.x, at.y - 5);
-    ctx.lineTo(at.x + 5, at.y);
-    ctx.lineTo(at.x, at.y + 5);
-    ctx.lineTo(at.x - 5, at.y);
+    ctx.moveTo(point.x, point.y - 5);
+    ctx.lineTo(point.x + 5, point.y);
+    ctx.lineTo(point.x, point.y + 5);
+    ctx.lineTo(point.x - 5, point.y);
   } else {
-    ctx.arc(at.x, at.y, 2, 0, 2 * Math.PI);
+    ctx.arc(point.x, point.y, 2, 0, 2 * Math.PI);
   }
   ctx.fill();
   ctx.globalAlpha = 1;

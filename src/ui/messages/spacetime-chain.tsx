@@ -6,16 +6,16 @@ import { messageName } from './message-filter.ts';
 
 /** The chain of causes from the root to the selected message. Each message in the chain is a button that goes to that message. */
 export function CausalChainRow({
-  piece,
+  diagram,
   causality,
   choose,
 }: {
-  piece: SpaceTimeDiagramData;
+  diagram: SpaceTimeDiagramData;
   causality: CausalRelations;
   choose: (seq: number) => void;
 }) {
-  const items = new Map(piece.items.map((item) => [item.seq, item]));
-  const pending = new Map(piece.pending.map((message) => [message.seq, message]));
+  const items = new Map(diagram.items.map((item) => [item.seq, item]));
+  const pending = new Map(diagram.pending.map((message) => [message.seq, message]));
   const steps = causality.causes.map((seq) => {
     const item = items.get(seq);
     const message = item?.message ?? pending.get(seq) ?? null;

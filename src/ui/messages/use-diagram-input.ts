@@ -20,7 +20,7 @@ import type { HoverTooltip } from './spacetime-labels.tsx';
 
 interface Shown {
   readonly layout: SpaceTimeLayout | null;
-  readonly piece: SpaceTimeDiagramData | null;
+  readonly diagram: SpaceTimeDiagramData | null;
   /** The sequence number of the selected message; null if none is selected. */
   readonly chosen: number | null;
   readonly causality: CausalRelations | null;
@@ -29,13 +29,13 @@ interface Shown {
 /** Handles pointer and keyboard input on the message diagram. The returned `visit` selects a message and seeks to it. */
 export function useDiagramInput(
   pane: RefObject<HTMLElement | null>,
-  { layout, piece, chosen, causality }: Shown,
+  { layout, diagram, chosen, causality }: Shown,
   setHover: (hover: HoverTooltip | null) => void,
 ): { visit: (seq: number) => void; messageAt: (event: MouseEvent) => EntityRef | null } {
   const { store, controller } = usePage();
   const choose = (seq: number) => controller.select(refTo.message(seq));
   const goTo = (seq: number) => {
-    const at = piece === null ? undefined : momentOf(piece, seq);
+    const at = diagram === null ? undefined : momentOf(diagram, seq);
     if (at === undefined) return;
     controller.pause();
     void controller.seek(at);
@@ -53,7 +53,7 @@ export function useDiagramInput(
   };
   useListeners(pane, {
     pointermove: (event) =>
-      setHover(layout === null || piece === null ? null : under(layout, pointOf(event))),
+      setHover(layout === null || diagram === null ? null : under(layout, pointOf(event))),
     pointerleave: () => setHover(null),
     click: (event) => {
       if (layout === null || !isDiagram(event.target)) return;
@@ -98,15 +98,15 @@ function under(layout: SpaceTimeLayout, point: Point): HoverTooltip | null {
   if (arrow === null) return null;
   const { message } = arrow;
   const { content, sentAt: at, dropped, waits = false } = message;
-  const fate = firstTrueKey({ waits, lost: dropped }, 'arrives');
-  const lines = content === undefined ? [] : messageHoverCardLines({ ...message, content, at, fate });
+  const outcome = firstTrueKey({ waits, lost: dropped }, 'arrives');
+  const lines = content === undefined ? [] : messageHoverCardLines({ ...message, content, at, outcome });
   return { point, title: messageName(message), seq: message.seq, lines: [...lines, bytes(message.bytes)] };
 }
 
 /** Returns the time at which a message was sent, to which the page seeks to show the message. */
-function momentOf(piece: SpaceTimeDiagramData, seq: number): number | undefined {
+function momentOf(diagram: SpaceTimeDiagramData, seq: number): number | undefined {
   const message =
-    piece.items.find((item) => item.seq === seq)?.message ?? piece.pending.find((one) => one.seq === seq);
+    diagram.items.find((item) => item.seq === seq)?.message ?? diagram.pending.find((one) => one.seq === seq);
   return message?.sentAt;
 }
 

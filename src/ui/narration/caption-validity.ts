@@ -30,6 +30,6 @@ export function traceNarrationStart(
   scenario: ScenarioDoc,
   commands: readonly ScenarioCommand[],
 ): SimTime {
-  if (narrationOptionsOf(scenario).isToldFromTrace || original.beats.length === 0) return -1;
+  if (narrationOptionsOf(scenario).isNarratedFromTrace || original.beats.length === 0) return -1;
   return captionsValidUntil(original, scenario, commands);
 }

@@ -53,11 +53,11 @@ export function eventsSinceCommand<K extends TraceKind>(
 }
 
 export function firstEventSinceCommand<K extends TraceKind>(
-  evidence: CommandNarrationData,
+  data: CommandNarrationData,
   kind: K,
   test?: (event: TimedEvent<K>) => boolean,
 ): TimedEvent<K> | undefined {
-  return eventsSinceCommand(evidence, kind, test)[0];
+  return eventsSinceCommand(data, kind, test)[0];
 }
 
 export function hasHappened<T extends { readonly at: SimTime }>(
@@ -84,17 +84,17 @@ export function protocolStepIfFound(
 }
 
 /** Returns a command's narration data without the events that also happen in the run without the narrated commands. */
-export function keepEventsCausedByCommands(evidence: CommandNarrationData): CommandNarrationData {
-  return filterNarrationRecords(evidence, ({ n }) => evidence.experiment?.anyway.includes(n) !== true);
+export function keepEventsCausedByCommands(data: CommandNarrationData): CommandNarrationData {
+  return filterNarrationRecords(data, ({ n }) => data.experiment?.anyway.includes(n) !== true);
 }
 
 export function filterNarrationRecords(
-  evidence: CommandNarrationData,
+  data: CommandNarrationData,
   test: (record: TraceRecord) => boolean,
 ): CommandNarrationData {
-  const { experiment } = evidence;
+  const { experiment } = data;
   return {
-    ...evidence,
+    ...data,
     experiment: experiment && { ...experiment, records: experiment.records.filter(test) },
   };
 }

@@ -111,10 +111,10 @@ export function describeCommandEpisode(
   experiment: ExperimentState | null,
   moment: EpisodeNarrationInput,
 ): CommandEpisodeDescription {
-  const told = episode.commands.map((command, i) => {
+  const described = episode.commands.map((command, i) => {
     const mark = moment.marks.find((each) => each.command === episode.spec.commands[i]);
     const targets = targetsOf(command, episode);
-    return tellCommand(command, mark, {
+    return describeOneCommand(command, mark, {
       ...moment,
       at: command.at,
       isMine: episode.isMine,
@@ -122,7 +122,7 @@ export function describeCommandEpisode(
       experiment,
     });
   });
-  const last = must(told.at(-1), 'a command of an episode');
+  const last = must(described.at(-1), 'a command of an episode');
   const closedAt = experiment?.closedAt ?? Infinity;
   // The comparison of the runs with and without the commands is final only once it has been computed up to `closedAt`, the end of the
   // measurement.
@@ -137,15 +137,15 @@ export function describeCommandEpisode(
             cluster === 'recovery' && (kind === 'store' || kind === 'pd') && health !== 'up',
         )
       : blockingCauseOf(moment.frame) !== null;
-  const isCancelled = operatorCancellation(last.evidence) !== undefined;
-  const opening = openingOf(episode, told);
-  const news = newsOf(told, last);
+  const isCancelled = operatorCancellation(last.data) !== undefined;
+  const opening = openingOf(episode, described);
+  const progress = describeProgress(described, last);
   const lastOpening = openingOf(
     episode,
-    told.filter(({ command }) => command.at === episode.lastAt),
+    described.filter(({ command }) => command.at === episode.lastAt),
   );
-  const lead = joined(opening, news);
-  const draft = sentenceOf(episode, told, lead, moment, isClosed);
+  const lead = joined(opening, progress);
+  const draft = sentenceOf(episode, described, lead, moment, isClosed);
   const words = withTrouble(draft, episode.isMine ? draft.words : lead, moment.frame, last.command, isClosed);
   // The sentence may name only the last of several clicks once it is known that they did no harm. Until then it names all, so that the last
   // click is not blamed alone.
@@ -158,7 +158,7 @@ export function describeCommandEpisode(
     steps: last.steps.filter((step) => step.at !== null || !(isClosed || isBlocked || isCancelled)),
     highlights: Object.assign(
       {},
-      ...told.map(({ command, evidence }) => highlightsOfCommand(command, evidence)),
+      ...described.map(({ command, data }) => highlightsOfCommand(command, data)),
     ),
     isClosed,
   };
@@ -174,15 +174,18 @@ function targetsOf(command: ScenarioCommand, { isMine, commands }: CommandEpisod
 }
 
 /** Describes what has become of the load, changefeed span, message, store or transaction that a command acted on. Effects on clients are left out. */
-function newsOf(told: readonly ToldCommand[], { command, evidence }: ToldCommand): string {
-  const done = told.filter(({ refusal }) => refusal === null);
+function describeProgress(
+  described: readonly DescribedCommand[],
+  { command, data }: DescribedCommand,
+): string {
+  const done = described.filter(({ refusal }) => refusal === null);
   return (
-    (done.at(-1)?.command === command ? loadRatesText(command, evidence) : null) ??
-    spanMovedAgainText(command, evidence) ??
-    messageRecoveryText(evidence) ??
+    (done.at(-1)?.command === command ? loadRatesText(command, data) : null) ??
+    spanMovedAgainText(command, data) ??
+    messageRecoveryText(data) ??
     addedStoreText(
       done.map((each) => each.command),
-      evidence.frame,
+      data.frame,
     ) ??
     txnProgressText(done)
   );
@@ -203,21 +206,21 @@ function withTrouble(
   // Until the measurement ends, ignore a changefeed that is catching up: its lag peaks too briefly for a sentence to be read. The final
   // sentence reports the peak.
   const delivery = outcome.delivery.filter((each) => isClosed || !isDeliveryCatchingUp(each));
-  const trouble = worstProblemOfRun({ ...outcome, delivery });
+  const problem = worstProblemOfRun({ ...outcome, delivery });
   const waiting =
-    tells === PRESENT || trouble?.topic === 'promise' ? null : describeCurrentWait(frame, command);
+    tells === PRESENT || problem?.topic === 'promise' ? null : describeCurrentWait(frame, command);
   if (waiting !== null && !isElection) return joined(lead, waiting);
-  const isTold = trouble === null || trouble.topic === 'reads' || tells.includes(trouble.topic);
-  return appendReadProblems(isTold ? words : joined(lead, trouble.words), outcome);
+  const isReported = problem === null || problem.topic === 'reads' || tells.includes(problem.topic);
+  return appendReadProblems(isReported ? words : joined(lead, problem.words), outcome);
 }
 
 function joined(first: string, second: string): string {
   return [first, second].filter((part) => part !== '').join(say.story.space);
 }
 
-type ToldCommand = ReturnType<typeof tellCommand>;
+type DescribedCommand = ReturnType<typeof describeOneCommand>;
 
-function tellCommand(
+function describeOneCommand(
   command: ScenarioCommand,
   mark: TimeAxisMark | undefined,
   known: Omit<CommandNarrationData, 'words' | 'healed'>,
@@ -225,10 +228,9 @@ function tellCommand(
   const says = mark?.says ?? '';
   const healed = typeof says !== 'string' && says[0] === 'mark.healed' ? says[1] : null;
   const words = withZoneNames(tell(healed ?? says), known.frame);
-  const evidence = { ...known, words, healed };
-  if (mark?.kind !== 'refused')
-    return { command, evidence, refusal: null, ...narrateAction(command, evidence) };
-  return { command, evidence, refusal: words, opening: '', steps: [], reply: undefined, doneAt: undefined };
+  const data = { ...known, words, healed };
+  if (mark?.kind !== 'refused') return { command, data, refusal: null, ...narrateAction(command, data) };
+  return { command, data, refusal: words, opening: '', steps: [], reply: undefined, doneAt: undefined };
 }
 
 /**
@@ -237,10 +239,10 @@ function tellCommand(
  */
 function openingOf(
   { isMine }: CommandEpisode,
-  told: readonly ToldCommand[],
+  described: readonly DescribedCommand[],
   cost?: 'explained' | 'unexplained',
 ): string {
-  const done = told.filter(({ refusal }) => refusal === null);
+  const done = described.filter(({ refusal }) => refusal === null);
   const [only] = done.length === 1 ? done : [];
   if (only !== undefined && !isMine) {
     const { command } = only;
@@ -265,14 +267,14 @@ function openingOf(
 }
 
 /** Describes a click that killed or restarted the same compute node in all streaming clusters; null for any other click. */
-function inEveryCluster(done: readonly ToldCommand[]): string | null {
+function inEveryCluster(done: readonly DescribedCommand[]): string | null {
   const signals = done.map(({ command }) =>
     command.do === 'kill' || command.do === 'restart'
       ? { did: command.do, node: computeNodeNumberOf(command.process) }
       : null,
   );
   const [signal] = signals;
-  if (signal?.node === undefined || done.length < 2 || done.length !== done[0]?.evidence.frame.streams.length)
+  if (signal?.node === undefined || done.length < 2 || done.length !== done[0]?.data.frame.streams.length)
     return null;
   if (!signals.every((each) => isDeepEqual(each, signal))) return null;
   const { actions } = say.story;
@@ -283,13 +285,13 @@ function inEveryCluster(done: readonly ToldCommand[]): string | null {
 
 function sentenceOf(
   episode: CommandEpisode,
-  told: readonly ToldCommand[],
+  described: readonly DescribedCommand[],
   opening: string,
   { frame, now, marks }: EpisodeNarrationInput,
   isClosed: boolean,
 ): Draft {
-  const last = must(told.at(-1), 'a command of an episode');
-  const { evidence, reply } = last;
+  const last = must(described.at(-1), 'a command of an episode');
+  const { data, reply } = last;
   const then = (at: SimTime, words: string, tells: readonly RunProblemTopic[] = []): Draft => ({
     at,
     words: joined(opening, words),
@@ -303,22 +305,22 @@ function sentenceOf(
     const tells = ['promise', ...PRESENT] as const;
     return episode.isMine ? then(broken.at, words, tells) : { at: broken.at, words, tells };
   }
-  if (last.refusal !== null) return then(evidence.at, say.story.refused(last.refusal));
-  const recovery = recoveryOf(told, frame);
-  const isFailure = hasHappened(reply, evidence) && last.command.do !== 'restore';
+  if (last.refusal !== null) return then(data.at, say.story.refused(last.refusal));
+  const recovery = recoveryOf(described, frame);
+  const isFailure = hasHappened(reply, data) && last.command.do !== 'restore';
   if (recovery !== null && isOfDisaster(episode) && !isFailure)
     return { at: recoveredAt(frame), words: recovery, tells: PRESENT };
-  const cancelled = operatorCancellation(evidence);
-  if (hasHappened(cancelled, evidence))
+  const cancelled = operatorCancellation(data);
+  if (hasHappened(cancelled, data))
     return then(cancelled.at, say.story.gaveUp(tell(cancelled.reason), obstacleOf(episode, frame)));
   const lasting = recovery === null ? describeBlockedWait(frame, last.command) : null;
-  const closed = isClosed && hasMeasuredEffects(evidence.experiment) ? evidence.experiment : null;
-  if (hasHappened(reply, evidence) && !isCostly(closed, frame))
+  const closed = isClosed && hasMeasuredEffects(data.experiment) ? data.experiment : null;
+  if (hasHappened(reply, data) && !isCostly(closed, frame))
     return { ...then(reply.at, reply.words), isOfLastClick: isClosed };
-  const catchUp = catchUpSentence(episode, told, opening, closed);
+  const catchUp = catchUpSentence(episode, described, opening, closed);
   if (catchUp !== null) return catchUp;
-  if (closed !== null) return measuredSentence(episode, told, opening, closed, recovery !== null);
-  if (lasting !== null) return then(evidence.at, lasting, PRESENT);
+  if (closed !== null) return measuredSentence(episode, described, opening, closed, recovery !== null);
+  if (lasting !== null) return then(data.at, lasting, PRESENT);
   const draft = meanwhile(last, recovery !== null);
   return { ...draft, words: joined(opening, draft.words) };
 }
@@ -326,18 +328,18 @@ function sentenceOf(
 /** Returns the sentence about a repair after which a sink works off its backlog; null for other commands, and while something is stuck. */
 function catchUpSentence(
   episode: CommandEpisode,
-  told: readonly ToldCommand[],
+  described: readonly DescribedCommand[],
   opening: string,
   closed: MeasuredExperiment | null,
 ): Draft | null {
-  const { command, evidence } = must(told.at(-1), 'a command of an episode');
-  const { frame } = evidence;
-  const catchUp = catchUpText(command, evidence);
+  const { command, data } = must(described.at(-1), 'a command of an episode');
+  const { frame } = data;
+  const catchUp = catchUpText(command, data);
   if (catchUp === null || frame.recovery !== null || describeBlockedWait(frame) !== null) return null;
-  const isOver = catchUp.at > evidence.at;
+  const isOver = catchUp.at > data.at;
   // A repair that soon follows its fault shares the sentence, which then says first what the fault cost.
   const hasBoth = closed !== null && isOver && countUserClicksInEpisode(episode) > 1;
-  const lead = hasBoth ? joined(opening, closingWords(told, closed)) : opening;
+  const lead = hasBoth ? joined(opening, closingWords(described, closed)) : opening;
   const isOnlyWait = !isOver && frame.outcome.service.waits.length === 0;
   return { at: catchUp.at, words: joined(lead, catchUp.words), tells: isOnlyWait ? PRESENT : ['delivery'] };
 }
@@ -345,21 +347,21 @@ function catchUpSentence(
 /** Returns the sentence about commands whose effects have been measured: what still waits, or else what they cost. */
 function measuredSentence(
   episode: CommandEpisode,
-  told: readonly ToldCommand[],
+  described: readonly DescribedCommand[],
   opening: string,
   closed: MeasuredExperiment,
   isRecovering: boolean,
 ): Draft {
-  const { command, evidence } = must(told.at(-1), 'a command of an episode');
-  const { frame, now } = evidence;
+  const { command, data } = must(described.at(-1), 'a command of an episode');
+  const { frame, now } = data;
   const waiting = isRecovering ? null : stillWaiting(closed, frame, command);
   const at = closed.closedAt ?? now;
   if (waiting !== null) {
     const words = joined(waiting, describeRunWithoutCommands(closed, frame, episode.isMine));
     return { at, words: joined(opening, words), tells: PRESENT };
   }
-  const words = closingSentence(episode, told, opening, closed, frame);
-  return { at, words, tells: problemTopicsOfEffects(closed), isOfLastClick: hasNoFigure(closed, evidence) };
+  const words = closingSentence(episode, described, opening, closed, frame);
+  return { at, words, tells: problemTopicsOfEffects(closed), isOfLastClick: hasNoFigure(closed, data) };
 }
 
 /**
@@ -368,24 +370,24 @@ function measuredSentence(
  */
 function closingSentence(
   episode: CommandEpisode,
-  told: readonly ToldCommand[],
+  described: readonly DescribedCommand[],
   opening: string,
   closed: MeasuredExperiment,
   frame: Frame,
 ): string {
   if (countUserClicksInEpisode(episode) === 1 || !hasCost(closed))
-    return joined(opening, closingWords(told, closed));
-  const last = must(told.at(-1), 'a command of an episode');
+    return joined(opening, closingWords(described, closed));
+  const last = must(described.at(-1), 'a command of an episode');
   const causes = effectCauseTexts(closed, frame);
   const all = joined(
-    openingOf(episode, told, causes.length === 0 ? 'unexplained' : 'explained'),
-    newsOf(told, last),
+    openingOf(episode, described, causes.length === 0 ? 'unexplained' : 'explained'),
+    describeProgress(described, last),
   );
   // Leave out the causes of waits that are still going on, since the following sentence names them.
   const next = describeCurrentWait(frame, last.command) ?? '';
   const over = causes.filter((cause) => !next.includes(markUpEntityNames(cause)));
   const why = over.length === 0 ? '' : markUpEntityNames(say.story.effects.because(over));
-  return joined(joined(all, closingWords(told, closed)), why);
+  return joined(joined(all, closingWords(described, closed)), why);
 }
 
 /** Returns the first violation of a kind that the run did not have before `from`. A repeated violation would read as the click's effect. */
@@ -438,10 +440,10 @@ function isCostly(closed: MeasuredExperiment | null, frame: Frame): boolean {
  * Describes the disaster or its recovery. The last command is consulted too, because the frame has the recovery method only once the tool
  * has found its point to recover to.
  */
-function recoveryOf(told: readonly ToldCommand[], frame: Frame): string | null {
+function recoveryOf(described: readonly DescribedCommand[], frame: Frame): string | null {
   const words = say.story.recovery;
-  const { command, refusal, reply, evidence } = must(told.at(-1), 'a command of an episode');
-  const hasBegun = command.do === 'recover' && refusal === null && !hasHappened(reply, evidence);
+  const { command, refusal, reply, data } = must(described.at(-1), 'a command of an episode');
+  const hasBegun = command.do === 'recover' && refusal === null && !hasHappened(reply, data);
   if (hasBegun && frame.recovery?.way === null) return words.recovering(words.ways[command.way]);
   return disasterRecoveryText(frame);
 }
@@ -453,13 +455,13 @@ function isOfDisaster({ isMine, commands }: CommandEpisode): boolean {
 }
 
 /** Describes what the commands caused, once the comparison with a run without them has closed. */
-function closingWords(told: readonly ToldCommand[], experiment: MeasuredExperiment): string {
-  const last = must(told.at(-1), 'a command of an episode');
-  const { at, frame, now, isMine, design } = last.evidence;
+function closingWords(described: readonly DescribedCommand[], experiment: MeasuredExperiment): string {
+  const last = must(described.at(-1), 'a command of an episode');
+  const { at, frame, now, isMine, design } = last.data;
   if (experiment.isPending && experiment.effects.length + experiment.pair.retries.length === 0)
     return say.story.unfinished((experiment.closedAt ?? now) - at);
-  if (last.command.do === 'setLoad' && !hasCost(experiment)) return harmlessLoadText(last.evidence);
-  const alone = told.length === 1;
+  if (last.command.do === 'setLoad' && !hasCost(experiment)) return harmlessLoadText(last.data);
+  const alone = described.length === 1;
   const tookUs = alone && last.doneAt !== undefined ? last.doneAt - at : null;
   const tested = alone || !hasCost(experiment) ? testWriteResult(last) : undefined;
   const effects = effectText(experiment, frame, {
@@ -471,8 +473,8 @@ function closingWords(told: readonly ToldCommand[], experiment: MeasuredExperime
   return joined(tested?.words ?? '', effects);
 }
 
-function testWriteResult({ command, evidence }: ToldCommand): TimedSentence | undefined {
-  const write = slowedTestWrite(evidence);
+function testWriteResult({ command, data }: DescribedCommand): TimedSentence | undefined {
+  const write = slowedTestWrite(data);
   if (write === undefined) return undefined;
   // For a leader transfer, the sentence has no room to mention the retry. The table of metrics counts it.
   const tellsRetry = write.isRetried && command.do !== 'transferLeader';
@@ -480,10 +482,10 @@ function testWriteResult({ command, evidence }: ToldCommand): TimedSentence | un
 }
 
 /** Describes what is happening after a command, while its effects are still being measured. */
-function meanwhile(last: ToldCommand, isRecovering: boolean): Draft {
-  const { command, evidence } = last;
-  const { frame, now } = evidence;
-  const election = 'region' in command || 'message' in command ? null : firstElectionWon(evidence);
+function meanwhile(last: DescribedCommand, isRecovering: boolean): Draft {
+  const { command, data } = last;
+  const { frame, now } = data;
+  const election = 'region' in command || 'message' in command ? null : firstElectionWon(data);
   // The Region that held the election may have been merged away since.
   const voters = election && voterCountOf(frame, election.won.region);
   // Report an election only if this command caused it, that is if the election is one of the command's protocol steps.
@@ -498,32 +500,32 @@ function meanwhile(last: ToldCommand, isRecovering: boolean): Draft {
         now < at + VOTE_US || frame.outcome.service.waits.some(({ cause }) => cause.end === 'election'),
     };
   }
-  const trouble = isRecovering ? null : describeCurrentWait(frame, command);
-  const news = ledNothing(last) ?? viewRestartsText(command, evidence.experiment?.pair, frame);
-  if (trouble !== null) return { at: evidence.at, words: trouble, tells: PRESENT };
-  if (news !== null) return { at: evidence.at, words: news, tells: [] };
-  return { at: evidence.at, words: '', ...testWriteResult(last), tells: [] };
+  const problem = isRecovering ? null : describeCurrentWait(frame, command);
+  const progress = ledNothing(last) ?? viewRestartsText(command, data.experiment?.pair, frame);
+  if (problem !== null) return { at: data.at, words: problem, tells: PRESENT };
+  if (progress !== null) return { at: data.at, words: progress, tells: [] };
+  return { at: data.at, words: '', ...testWriteResult(last), tells: [] };
 }
 
 function recoveredAt({ recovery }: Frame): SimTime {
   return Math.ceil(((recovery?.disasterAtMs ?? 0) + (recovery?.rtoMs ?? 0)) * 1_000);
 }
 
-function ledNothing({ command, evidence }: ToldCommand): string | null {
-  if (command.do !== 'kill' || (evidence.experiment?.before ?? null) === null) return null;
-  const isStore = evidence.frame.stores.some(
+function ledNothing({ command, data }: DescribedCommand): string | null {
+  if (command.do !== 'kill' || (data.experiment?.before ?? null) === null) return null;
+  const isStore = data.frame.stores.some(
     ({ process, cluster }) => process === command.process && cluster === 'upstream',
   );
-  return isStore && regionsLedBy([command.process], evidence).length === 0 ? say.story.ledNothing : null;
+  return isStore && regionsLedBy([command.process], data).length === 0 ? say.story.ledNothing : null;
 }
 
 /**
  * Returns the name of the client's zone if a transfer moved the leader into or out of it; else null. A leader in that zone saves a
  * cross-zone hop each way, which explains a change of latency.
  */
-function clientZoneOf({ command, evidence }: ToldCommand): string | null {
-  const { transfer } = highlightsOfCommand(command, evidence);
-  const { processes, stores, azs: zones } = evidence.frame;
+function clientZoneOf({ command, data }: DescribedCommand): string | null {
+  const { transfer } = highlightsOfCommand(command, data);
+  const { processes, stores, azs: zones } = data.frame;
   const az = processes.find(({ kind }) => kind === 'client')?.az;
   const isThere = (store: number) => stores.some(({ id, az: its }) => id === store && its === az);
   const zone = zones.find(({ id }) => id === az);

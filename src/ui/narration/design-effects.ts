@@ -57,12 +57,12 @@ function restartWords(pair: RunPairComparison, frame: Frame): string {
  * every affected cluster has had a restart.
  */
 export function viewRestartsText(
-  told: Action,
+  narrated: Action,
   pair: RunPairComparison | undefined,
   frame: Frame,
 ): string | null {
-  if (told.do !== 'failActor' || pair === undefined) return null;
-  const hit = frame.streams.filter(({ id }) => id === (told.stream ?? id));
+  if (narrated.do !== 'failActor' || pair === undefined) return null;
+  const hit = frame.streams.filter(({ id }) => id === (narrated.stream ?? id));
   const haveRestarted = hit.every(({ id }) => restartedIn(pair.with, id) > restartedIn(pair.without, id));
   return haveRestarted ? restartWords(pair, frame) : null;
 }
@@ -84,21 +84,21 @@ function trafficWords(effects: readonly Effect[], { with: own, without }: RunPai
 }
 
 /** Describes how many other views wait for a slowed view, in each cluster; null until the slowed view is late itself. */
-export function viewsWaitingOnSlowViewText(told: Action | undefined, frame: Frame): string | null {
-  if (told?.do !== 'slowView') return null;
+export function viewsWaitingOnSlowViewText(narrated: Action | undefined, frame: Frame): string | null {
+  if (narrated?.do !== 'slowView') return null;
   const waitsForIt = ({ cause }: StreamRow['views'][number]) =>
-    cause?.says[0] === 'cause.view-slow' && cause.says[1] === told.view;
-  const streams = frame.streams.filter(({ id }) => id === (told.stream ?? id));
+    cause?.says[0] === 'cause.view-slow' && cause.says[1] === narrated.view;
+  const streams = frame.streams.filter(({ id }) => id === (narrated.stream ?? id));
   // Find the delayed views by their dataflow graph, not by their cause: between two epochs, a late graph waits for a commit and not for the
   // slow view.
   const lateGraphs = streams.map(
-    ({ views }) => views.find(({ name, cause }) => name === told.view && cause !== undefined)?.graph,
+    ({ views }) => views.find(({ name, cause }) => name === narrated.view && cause !== undefined)?.graph,
   );
   if (lateGraphs.includes(undefined) || !streams.some(({ views }) => views.some(waitsForIt))) return null;
   const counts = streams.map((stream, i) => ({
     name: nameOf(stream, frame),
     count: stream.views.filter(
-      (view) => view.name !== told.view && (waitsForIt(view) || view.graph === lateGraphs[i]),
+      (view) => view.name !== narrated.view && (waitsForIt(view) || view.graph === lateGraphs[i]),
     ).length,
   }));
   return say.designs.effects.heldBack(counts);

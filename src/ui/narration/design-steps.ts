@@ -16,13 +16,13 @@ import type { CommandNarrationData, ProtocolStep } from './command-data.ts';
 
 export function slowViewProtocolSteps(
   action: ActionOf['slowView'],
-  evidence: CommandNarrationData,
+  data: CommandNarrationData,
 ): ProtocolStep[] {
   const { steps } = say.story;
   const { view, rowUs } = action;
-  const set = expectedProtocolStep(steps.takes(view, rowUs), evidence);
+  const set = expectedProtocolStep(steps.takes(view, rowUs), data);
   const commitOf = (test: (event: { view: string; stream: string; at: number }) => boolean) =>
-    firstEventSinceCommand(evidence, 'stream.committed', test);
+    firstEventSinceCommand(data, 'stream.committed', test);
   if (!isSlowView(action))
     return [
       set,
@@ -31,8 +31,8 @@ export function slowViewProtocolSteps(
         commitOf((event) => event.view === view),
       ),
     ];
-  const streams = evidence.frame.streams.filter(({ id }) => id === (action.stream ?? id));
-  const queuedAt = Math.min(...streams.map(({ id }) => queuedSince(view, id, evidence)));
+  const streams = data.frame.streams.filter(({ id }) => id === (action.stream ?? id));
+  const queuedAt = Math.min(...streams.map(({ id }) => queuedSince(view, id, data)));
   if (queuedAt === Infinity) return [set];
   const outcomes = streams.flatMap(({ id, params }) => {
     if (params.scope === 'global') return expectedProtocolStep(steps.globalCommitWaits, { at: queuedAt });
@@ -54,14 +54,14 @@ export function slowViewProtocolSteps(
  * Returns the first time that a barrier was sent to the view before the view had passed the previous barrier; Infinity if that never
  * happened.
  */
-function queuedSince(view: string, stream: string, evidence: CommandNarrationData): number {
+function queuedSince(view: string, stream: string, data: CommandNarrationData): number {
   const sent = eventsSinceCommand(
-    evidence,
+    data,
     'stream.injected',
     (event) => event.stream === stream && event.views.includes(view),
   );
   const passed = eventsSinceCommand(
-    evidence,
+    data,
     'stream.passed',
     (event) => event.stream === stream && event.view === view,
   );
@@ -75,42 +75,36 @@ function byMoment(a: ProtocolStep, b: ProtocolStep): number {
 }
 
 /** Returns a step for the first restart of each streaming cluster. */
-export function viewRestartProtocolSteps(evidence: CommandNarrationData): ProtocolStep[] {
-  const { streams } = evidence.frame;
+export function viewRestartProtocolSteps(data: CommandNarrationData): ProtocolStep[] {
+  const { streams } = data.frame;
   return streams.flatMap(({ id }) => {
-    const restart = firstEventSinceCommand(evidence, 'stream.restarting', ({ stream }) => stream === id);
+    const restart = firstEventSinceCommand(data, 'stream.restarting', ({ stream }) => stream === id);
     const words = say.story.steps.viewsRestart(restart?.views.length ?? 0);
     return protocolStepIfFound(streams.length > 1 ? say.story.steps.inCluster(id, words) : words, restart);
   });
 }
 
 /** Returns a step for each view that has moved away from the compute node `process`. */
-export function viewMoveProtocolSteps(process: string, evidence: CommandNarrationData): ProtocolStep[] {
-  return eventsSinceCommand(evidence, 'stream.moved', ({ from }) => from === process).map(
-    ({ view, to, at }) => ({
-      words: say.story.steps.viewMoves(view, computeNodeNumberOf(to) ?? to),
-      at,
-    }),
-  );
+export function viewMoveProtocolSteps(process: string, data: CommandNarrationData): ProtocolStep[] {
+  return eventsSinceCommand(data, 'stream.moved', ({ from }) => from === process).map(({ view, to, at }) => ({
+    words: say.story.steps.viewMoves(view, computeNodeNumberOf(to) ?? to),
+    at,
+  }));
 }
 
 export function unregisterNodeProtocolSteps(
   { process }: ActionOf['unregisterNode'],
-  evidence: CommandNarrationData,
+  data: CommandNarrationData,
 ): ProtocolStep[] {
-  const moves = viewMoveProtocolSteps(process, evidence);
-  const back = firstEventSinceCommand(
-    evidence,
-    'stream.running',
-    ({ at }) => at >= (moves[0]?.at ?? Infinity),
-  );
+  const moves = viewMoveProtocolSteps(process, data);
+  const back = firstEventSinceCommand(data, 'stream.running', ({ at }) => at >= (moves[0]?.at ?? Infinity));
   return [...moves, ...protocolStepIfFound(say.story.steps.viewsRun, back)];
 }
 
 /** Returns the steps in which the leader changed its route to a replica (through an agent, or direct), once for each replica and route. */
-export function replicationAgentProtocolSteps(evidence: CommandNarrationData): ProtocolStep[] {
+export function replicationAgentProtocolSteps(data: CommandNarrationData): ProtocolStep[] {
   const { steps } = say.story;
-  const every = eventsSinceCommand(evidence, 'raft.agent-changed');
+  const every = eventsSinceCommand(data, 'raft.agent-changed');
   // A leader keeps retrying a replication agent that it cannot reach. Skip such a retry if the leader later gives up on that agent again.
   const changes = every.filter(
     ({ to, agent }) => agent === 0 || every.findLast((other) => other.to === to)?.agent === agent,
@@ -125,29 +119,26 @@ export function replicationAgentProtocolSteps(evidence: CommandNarrationData): P
     }));
 }
 
-export function disasterProtocolSteps(_: unknown, evidence: CommandNarrationData): ProtocolStep[] {
+export function disasterProtocolSteps(_: unknown, data: CommandNarrationData): ProtocolStep[] {
   const { steps } = say.story;
-  return [
-    expectedProtocolStep(steps.upstreamLost, evidence),
-    expectedProtocolStep(steps.replicationStops, evidence),
-  ];
+  return [expectedProtocolStep(steps.upstreamLost, data), expectedProtocolStep(steps.replicationStops, data)];
 }
 
 /** Returns the steps of a disaster recovery: the recovery tool's phases, and the first commit after them. */
-export function recoveryProtocolSteps(_: unknown, evidence: CommandNarrationData): ProtocolStep[] {
+export function recoveryProtocolSteps(_: unknown, data: CommandNarrationData): ProtocolStep[] {
   const { steps } = say.story;
   const names: Readonly<Record<string, string>> = say.recovery.phases;
   const hasGivenUp =
-    (firstEventSinceCommand(evidence, 'recovery.refused') ??
-      firstEventSinceCommand(evidence, 'recovery.failed')) !== undefined;
+    (firstEventSinceCommand(data, 'recovery.refused') ?? firstEventSinceCommand(data, 'recovery.failed')) !==
+    undefined;
   return [
-    expectedProtocolStep(steps.toolStarts, evidence),
-    ...eventsSinceCommand(evidence, 'recovery.phase')
+    expectedProtocolStep(steps.toolStarts, data),
+    ...eventsSinceCommand(data, 'recovery.phase')
       .filter(({ phase }) => phase !== 'first-commit')
       .map(({ phase, at }) => ({ words: names[phase] ?? phase, at })),
     ...(hasGivenUp
       ? []
-      : [expectedProtocolStep(steps.consistent, firstEventSinceCommand(evidence, 'recovery.ended'))]),
-    ...protocolStepIfFound(steps.serviceBack, firstEventSinceCommand(evidence, 'recovery.served')),
+      : [expectedProtocolStep(steps.consistent, firstEventSinceCommand(data, 'recovery.ended'))]),
+    ...protocolStepIfFound(steps.serviceBack, firstEventSinceCommand(data, 'recovery.served')),
   ];
 }

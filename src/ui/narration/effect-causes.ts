@@ -17,8 +17,8 @@ export function effectCauseTexts({ effects, costs }: MeasuredExperiment, frame: 
     .flatMap((effect) => worstDisruptionsFirst(costs).find((cost) => isBehind(cost, effect)) ?? []);
   // Rank the causes: first the main cause of each worsened metric, then the secondary causes.
   const ranked = [0, 1].flatMap((place) => greatest.flatMap(({ causes }) => causes[place] ?? []));
-  const told = ranked.map((cause) => rootCausesOf(cause).map((says) => describeCause(says, frame)));
-  return [...new Set(told.flat())].slice(0, Math.max(CAUSES_MAX, told[0]?.length ?? 0));
+  const sentences = ranked.map((cause) => rootCausesOf(cause).map((says) => describeCause(says, frame)));
+  return [...new Set(sentences.flat())].slice(0, Math.max(CAUSES_MAX, sentences[0]?.length ?? 0));
 }
 
 function isBehind({ of, id, peak }: Disruption, effect: Effect): boolean {

@@ -16,24 +16,21 @@ export interface ActionHighlights {
   readonly lostSpans?: StateBeforeCommand['spans'];
 }
 
-export function highlightsOfCommand(
-  command: ScenarioCommand,
-  evidence: CommandNarrationData,
-): ActionHighlights {
+export function highlightsOfCommand(command: ScenarioCommand, data: CommandNarrationData): ActionHighlights {
   if (command.do === 'splitRegion') {
-    const { proposed, cut } = splitEventsOf(command, evidence);
-    if (proposed !== undefined && hasHappened(cut, evidence))
+    const { proposed, cut } = splitEventsOf(command, data);
+    if (proposed !== undefined && hasHappened(cut, data))
       return { cut: { region: cut.region, key: proposed.splitKey } };
   } else if (command.do === 'mergeRegion') {
-    const { frozen, closed } = mergeEventsOf(command, evidence);
-    if (frozen !== undefined && hasHappened(closed, evidence)) return { seam: frozen };
+    const { frozen, closed } = mergeEventsOf(command, data);
+    if (frozen !== undefined && hasHappened(closed, data)) return { seam: frozen };
   } else if (command.do === 'transferLeader') {
-    const { told, elected } = leaderTransferEventsOf(command, evidence);
-    if (told !== undefined && hasHappened(elected, evidence))
+    const { told, elected } = leaderTransferEventsOf(command, data);
+    if (told !== undefined && hasHappened(elected, data))
       return { transfer: { region: told.region, from: told.store, to: told.to } };
   } else if (command.do === 'kill' || command.do === 'drainCapture') {
     const lostSpans =
-      evidence.experiment?.before?.spans.filter(({ process }) => process === command.process) ?? [];
+      data.experiment?.before?.spans.filter(({ process }) => process === command.process) ?? [];
     if (lostSpans.length > 0) return { lostSpans };
   }
   return {};

@@ -22,8 +22,8 @@ function loadsOf({ experiment, now }: CommandNarrationData) {
 }
 
 /** Gives the rates before and after a change of the load. Null for another command, until they have been measured, and if both are 0. */
-export function loadRatesText(command: Action, evidence: CommandNarrationData): string | null {
-  const loads = command.do === 'setLoad' ? loadsOf(evidence) : null;
+export function loadRatesText(command: Action, data: CommandNarrationData): string | null {
+  const loads = command.do === 'setLoad' ? loadsOf(data) : null;
   if (loads === null) return null;
   const { before, after, hasConflicts } = loads;
   if (before.writesPerS + after.writesPerS === 0) return null;
@@ -34,10 +34,10 @@ export function loadRatesText(command: Action, evidence: CommandNarrationData): 
 }
 
 /** The end of the sentence about a change of the load that has had no measured effect. */
-export function harmlessLoadText(evidence: CommandNarrationData): string {
-  const loads = loadsOf(evidence);
+export function harmlessLoadText(data: CommandNarrationData): string {
+  const loads = loadsOf(data);
   if (loads === null || loads.hasConflicts) return '';
-  const { frame, isMine } = evidence;
+  const { frame, isMine } = data;
   const { times, writesPerS } = loads.after;
   const healthy = frame.outcome.delivery.find(
     ({ kind, state, cause }) => kind === 'changefeed' && state === 'following' && cause === null,
@@ -55,11 +55,11 @@ export function harmlessLoadText(evidence: CommandNarrationData): string {
  * If the command has relieved a late changefeed's sink, says that its backlog drains, and then how long that took. Null otherwise, and
  * while something else holds the changefeed back.
  */
-export function catchUpText(command: Action, evidence: CommandNarrationData): TimedSentence | null {
-  const { frame, at } = evidence;
+export function catchUpText(command: Action, data: CommandNarrationData): TimedSentence | null {
+  const { frame, at } = data;
   const relieved = frame.sinkBacklogs.flatMap((row) => {
     const period = row.latePeriods.find(({ from, until }) => from <= at && at <= (until ?? at));
-    return period !== undefined && relieves(command, row, evidence) ? { ...row, until: period.until } : [];
+    return period !== undefined && relieves(command, row, data) ? { ...row, until: period.until } : [];
   });
   if (relieved.length === 0) return null;
   const until = Math.max(...relieved.map((row) => row.until ?? Infinity));

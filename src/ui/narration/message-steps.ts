@@ -13,36 +13,36 @@ import { clusterRecoveryProtocolSteps } from './outage-steps.ts';
 type Tampering = ActionOf['dropMessage' | 'delayMessage'];
 
 /** Describes the drop or delay of a message, as the predicate of a sentence; null unless it is a Raft message. */
-export function describeMessageFault(action: Tampering, evidence: CommandNarrationData): string | null {
-  const fate = fateOf(evidence);
-  if (fate === null) return null;
+export function describeMessageFault(action: Tampering, data: CommandNarrationData): string | null {
+  const outcome = outcomeOf(data);
+  if (outcome === null) return null;
   const name = markUpEntityNames(
-    say.arrow.name(fate.label, say.story.process(fate.from), say.story.process(fate.to)),
+    say.arrow.name(outcome.label, say.story.process(outcome.from), say.story.process(outcome.to)),
   );
   return action.do === 'dropMessage' ? say.arrow.dropped(name) : say.arrow.delayed(name, action.byUs);
 }
 
-export function messageFaultProtocolSteps(action: Tampering, evidence: CommandNarrationData): ProtocolStep[] {
-  const fate = fateOf(evidence);
-  if (fate === null) return clusterRecoveryProtocolSteps(evidence);
+export function messageFaultProtocolSteps(action: Tampering, data: CommandNarrationData): ProtocolStep[] {
+  const outcome = outcomeOf(data);
+  if (outcome === null) return clusterRecoveryProtocolSteps(data);
   const { steps } = say.arrow;
   return [
-    expectedProtocolStep(action.do === 'dropMessage' ? steps.dropped : steps.delayed, evidence),
-    ...protocolStepIfFound(steps.rejects(say.story.process(fate.to)), { at: fate.rejectedAt }),
-    ...(fate.end === null ? [] : [expectedProtocolStep(steps[fate.end.how], fate.end)]),
+    expectedProtocolStep(action.do === 'dropMessage' ? steps.dropped : steps.delayed, data),
+    ...protocolStepIfFound(steps.rejects(say.story.process(outcome.to)), { at: outcome.rejectedAt }),
+    ...(outcome.end === null ? [] : [expectedProtocolStep(steps[outcome.end.how], outcome.end)]),
   ];
 }
 
 /** Describes what Raft has done so far about a dropped or delayed message; null after any other action. */
-export function messageRecoveryText(evidence: CommandNarrationData): string | null {
-  const fate = fateOf(evidence);
-  if (fate === null) return null;
-  const { end, at } = fate;
-  if (end !== null && end.at <= evidence.now)
+export function messageRecoveryText(data: CommandNarrationData): string | null {
+  const outcome = outcomeOf(data);
+  if (outcome === null) return null;
+  const { end, at } = outcome;
+  if (end !== null && end.at <= data.now)
     return say.arrow.ends[end.how](say.story.process(end.by), end.at - at);
-  return evidence.now >= (evidence.experiment?.closedAt ?? Infinity) ? say.arrow.open : '';
+  return data.now >= (data.experiment?.closedAt ?? Infinity) ? say.arrow.open : '';
 }
 
-function fateOf({ at, experiment }: CommandNarrationData): LostMessageRecovery | null {
+function outcomeOf({ at, experiment }: CommandNarrationData): LostMessageRecovery | null {
   return experiment?.message?.at === at ? experiment.message : null;
 }

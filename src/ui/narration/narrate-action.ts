@@ -39,12 +39,12 @@ import { slowedTestWrite, describeWriteReply } from './write-steps.ts';
 /** The functions that narrate one kind of action. */
 interface Narration<A> {
   /** Returns what was done, as the predicate of a sentence: "killed capture B". The text must be true at `evidence.now`. */
-  opening(action: A, evidence: CommandNarrationData): string;
-  steps(action: A, evidence: CommandNarrationData): ProtocolStep[];
+  opening(action: A, data: CommandNarrationData): string;
+  steps(action: A, data: CommandNarrationData): ProtocolStep[];
   /** Returns the system's answer, for an action that is a request, such as a read. */
-  reply?(action: A, evidence: CommandNarrationData): TimedReply | undefined;
+  reply?(action: A, data: CommandNarrationData): TimedReply | undefined;
   /** Returns when the action was complete. Only actions whose duration is reported have this method. */
-  doneAt?(action: A, evidence: CommandNarrationData): SimTime | undefined;
+  doneAt?(action: A, data: CommandNarrationData): SimTime | undefined;
 }
 
 export interface TimedReply {
@@ -53,8 +53,8 @@ export interface TimedReply {
 }
 
 const actions = () => say.story.actions;
-const whatFollows = (_: unknown, evidence: CommandNarrationData): ProtocolStep[] =>
-  clusterRecoveryProtocolSteps(evidence);
+const whatFollows = (_: unknown, data: CommandNarrationData): ProtocolStep[] =>
+  clusterRecoveryProtocolSteps(data);
 
 /** The default narration, which quotes the action's own text: "chose to restart every store, one after the other". */
 const CHOSEN: Narration<unknown> = {
@@ -66,26 +66,26 @@ const askedPd = (_: unknown, { words }: CommandNarrationData): string =>
 const MEMBERSHIP = { opening: askedPd, steps: membershipProtocolSteps };
 
 /** Finds the answer to a typed operation by its text, since an earlier operation may be answered after this one was sent. */
-const answerTo = (action: Action, evidence: CommandNarrationData) =>
-  firstEventSinceCommand(evidence, 'client.answered', ({ typed }) => typed === typedActionText(action));
+const answerTo = (action: Action, data: CommandNarrationData) =>
+  firstEventSinceCommand(data, 'client.answered', ({ typed }) => typed === typedActionText(action));
 
 /** The narration of an operation that was typed for a client. Its text is the user's, and is not searched for server names. */
 const TYPED: Narration<Action> = {
   opening: (_, { words }) => actions().sent(words),
-  steps: (action, evidence) => [expectedProtocolStep(say.story.steps.answered, answerTo(action, evidence))],
-  reply(action, evidence) {
-    const answered = answerTo(action, evidence);
+  steps: (action, data) => [expectedProtocolStep(say.story.steps.answered, answerTo(action, data))],
+  reply(action, data) {
+    const answered = answerTo(action, data);
     return answered && { at: answered.at, words: say.story.answer(tell(shortenedAnswer(answered.answer))) };
   },
 };
 
 const WRITE: Narration<Action> = {
   ...TYPED,
-  reply: (action, evidence) => describeWriteReply(evidence) ?? TYPED.reply?.(action, evidence),
+  reply: (action, data) => describeWriteReply(data) ?? TYPED.reply?.(action, data),
 };
 
 const TAMPERING: Narration<ActionOf['dropMessage' | 'delayMessage']> = {
-  opening: (action, evidence) => describeMessageFault(action, evidence) ?? CHOSEN.opening(action, evidence),
+  opening: (action, data) => describeMessageFault(action, data) ?? CHOSEN.opening(action, data),
   steps: messageFaultProtocolSteps,
 };
 
@@ -94,40 +94,39 @@ const STATEMENT = { opening: describeTxnStatement, steps: txnStatementProtocolSt
 /** The narration of a disaster-recovery tool. The result of a recovery is described elsewhere, from the frame, together with its disaster. */
 const TOOL: Narration<unknown> = {
   ...CHOSEN,
-  reply(_, evidence) {
+  reply(_, data) {
     const failed =
-      firstEventSinceCommand(evidence, 'recovery.refused') ??
-      firstEventSinceCommand(evidence, 'recovery.failed');
+      firstEventSinceCommand(data, 'recovery.refused') ?? firstEventSinceCommand(data, 'recovery.failed');
     if (failed !== undefined) return { at: failed.at, words: say.story.failed(tell(failed.reason)) };
-    const meta = firstEventSinceCommand(evidence, 'redo.meta-read');
+    const meta = firstEventSinceCommand(data, 'redo.meta-read');
     if (meta !== undefined) return { at: meta.at, words: say.story.redoReaches(meta.resolved) };
     const copied =
-      firstEventSinceCommand(evidence, 'backup.ended') ?? firstEventSinceCommand(evidence, 'backup.restored');
-    return copied && { at: copied.at, words: say.story.copiedKeys(copied.keys, copied.at - evidence.at) };
+      firstEventSinceCommand(data, 'backup.ended') ?? firstEventSinceCommand(data, 'backup.restored');
+    return copied && { at: copied.at, words: say.story.copiedKeys(copied.keys, copied.at - data.at) };
   },
 };
 
 function signal(verb: 'killed' | 'froze'): Narration<{ readonly process: ProcessId }> {
   return {
     opening: ({ process }) => actions()[verb](processLink(process)),
-    steps: ({ process }, evidence) => stops(verb === 'killed' ? 'dies' : 'freezes', [process], evidence),
+    steps: ({ process }, data) => stops(verb === 'killed' ? 'dies' : 'freezes', [process], data),
   };
 }
 
 function stops(
   how: 'dies' | 'freezes',
   processes: readonly ProcessId[],
-  evidence: CommandNarrationData,
+  data: CommandNarrationData,
 ): ProtocolStep[] {
   const [only] = processes.length === 1 ? processes : [];
-  if (only === undefined) return clusterRecoveryProtocolSteps(evidence, processes);
+  if (only === undefined) return clusterRecoveryProtocolSteps(data, processes);
   // Name a compute node only by its number in the protocol step. The narration's sentence already names its streaming cluster, or says that
   // the node stopped in all clusters.
   const node = computeNodeNumberOf(only);
   const name = node === undefined ? say.story.process(only) : say.story.node(node);
   return [
-    expectedProtocolStep(say.story.steps[how](name), evidence),
-    ...clusterRecoveryProtocolSteps(evidence, processes),
+    expectedProtocolStep(say.story.steps[how](name), data),
+    ...clusterRecoveryProtocolSteps(data, processes),
   ];
 }
 
@@ -139,11 +138,11 @@ function cutZoneOf({ fault, with: given }: ActionOf['fault']): string | null {
   return fault === 'partition-az' ? String(given['az']) : null;
 }
 
-function ddlSteps({ op }: ActionOf['ddl'], evidence: CommandNarrationData): ProtocolStep[] {
+function ddlSteps({ op }: ActionOf['ddl'], data: CommandNarrationData): ProtocolStep[] {
   const { steps } = say.story;
-  const version = firstEventSinceCommand(evidence, 'ddl.submitted')?.version;
+  const version = firstEventSinceCommand(data, 'ddl.submitted')?.version;
   const its = (kind: `ddl.${'done' | 'pulled' | 'sent' | 'finished'}`) =>
-    firstEventSinceCommand(evidence, kind, (event) => event.version === version);
+    firstEventSinceCommand(data, kind, (event) => event.version === version);
   return [
     expectedProtocolStep(steps.jobCommits, its('ddl.done')),
     expectedProtocolStep(steps.barsTables(isGlobalBarrier(op)), its('ddl.pulled')),
@@ -155,31 +154,32 @@ function ddlSteps({ op }: ActionOf['ddl'], evidence: CommandNarrationData): Prot
 /** The narration of every kind of action. A kind without an entry does not compile. */
 const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   splitRegion: {
-    opening(action, evidence) {
-      const isCut = hasHappened(splitEventsOf(action, evidence).cut, evidence);
+    opening(action, data) {
+      const isCut = hasHappened(splitEventsOf(action, data).cut, data);
       if (action.key !== undefined) return actions().splitAt(action.region, action.key, isCut);
       if (!isCut) return actions().askedToSplit(action.region);
-      return actions().split(action.region, slowedTestWrite(evidence) !== undefined);
+      return actions().split(action.region, slowedTestWrite(data) !== undefined);
     },
     steps: splitProtocolSteps,
-    doneAt: (action, evidence) => splitEventsOf(action, evidence).ready?.at,
+    doneAt: (action, data) => splitEventsOf(action, data).ready?.at,
   },
   mergeRegion: {
-    opening(action, evidence) {
-      const { closed } = mergeEventsOf(action, evidence);
-      if (hasHappened(closed, evidence)) return actions().merged(action.region, closed.region);
+    opening(action, data) {
+      const { closed } = mergeEventsOf(action, data);
+      if (hasHappened(closed, data)) return actions().merged(action.region, closed.region);
       return actions().askedToMerge(action.region, action.target ?? null);
     },
     steps: mergeProtocolSteps,
-    doneAt: (action, evidence) => mergeEventsOf(action, evidence).ready?.at,
+    doneAt: (action, data) => mergeEventsOf(action, data).ready?.at,
   },
   transferLeader: {
-    opening: (action, evidence) =>
-      actions()[
-        hasHappened(leaderTransferEventsOf(action, evidence).elected, evidence) ? 'moved' : 'askedToMove'
-      ](action.region, action.store),
+    opening: (action, data) =>
+      actions()[hasHappened(leaderTransferEventsOf(action, data).elected, data) ? 'moved' : 'askedToMove'](
+        action.region,
+        action.store,
+      ),
     steps: leaderTransferProtocolSteps,
-    doneAt: (action, evidence) => leaderTransferEventsOf(action, evidence).ready?.at,
+    doneAt: (action, data) => leaderTransferEventsOf(action, data).ready?.at,
   },
   addPeer: MEMBERSHIP,
   removePeer: MEMBERSHIP,
@@ -194,34 +194,34 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   evictLeader: { opening: askedPd, steps: whatFollows },
   removeFailedStores: { opening: askedPd, steps: whatFollows },
   addStore: {
-    opening: ({ az: zone }, evidence) => say.balance.added(zoneLink(zone, evidence)),
+    opening: ({ az: zone }, data) => say.balance.added(zoneLink(zone, data)),
     steps: whatFollows,
   },
   rollingRestart: CHOSEN,
   loseDisk: {
     opening: ({ store }) => actions().lostDisk(store),
-    steps: ({ store }, evidence) => stops('dies', [`store-${store}`], evidence),
+    steps: ({ store }, data) => stops('dies', [`store-${store}`], data),
   },
 
   kill: signal('killed'),
   pause: signal('froze'),
   restart: {
     opening: ({ process }) => actions().restarted(processLink(process)),
-    steps: ({ process }, evidence) => [
+    steps: ({ process }, data) => [
       ...protocolStepIfFound(
         say.story.steps.registers,
-        firstEventSinceCommand(evidence, 'capture.registered', (event) => event.process === process),
+        firstEventSinceCommand(data, 'capture.registered', (event) => event.process === process),
       ),
-      ...clusterRecoveryProtocolSteps(evidence),
+      ...clusterRecoveryProtocolSteps(data),
     ],
   },
   resume: { opening: ({ process }) => actions().thawed(processLink(process)), steps: whatFollows },
   killAz: {
-    opening: ({ az: zone }, evidence) => actions().cutPower(zoneLink(zone, evidence)),
-    steps: ({ az: zone }, evidence) => clusterRecoveryProtocolSteps(evidence, inZone(zone, evidence)),
+    opening: ({ az: zone }, data) => actions().cutPower(zoneLink(zone, data)),
+    steps: ({ az: zone }, data) => clusterRecoveryProtocolSteps(data, inZone(zone, data)),
   },
   restartAz: {
-    opening: ({ az: zone }, evidence) => actions().restoredPower(zoneLink(zone, evidence)),
+    opening: ({ az: zone }, data) => actions().restoredPower(zoneLink(zone, data)),
     steps: whatFollows,
   },
 
@@ -259,10 +259,10 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   updateChangefeed: CHOSEN,
   splitSpans: CHOSEN,
   moveSpan: {
-    opening(action, evidence) {
-      const { began, done } = spanMoveEventsOf(action, evidence);
-      const table = began && nameOfSpan(evidence.frame.tables?.catalogue, began.span);
-      return actions()[hasHappened(done, evidence) ? 'movedSpan' : 'askedToMoveSpan'](
+    opening(action, data) {
+      const { began, done } = spanMoveEventsOf(action, data);
+      const table = began && nameOfSpan(data.frame.tables?.catalogue, began.span);
+      return actions()[hasHappened(done, data) ? 'movedSpan' : 'askedToMoveSpan'](
         table ?? null,
         processLink(action.to),
       );
@@ -271,7 +271,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   },
   drainCapture: CHOSEN,
   addCapture: {
-    opening: ({ az: zone }, evidence) => actions().addedCapture(zoneLink(zone, evidence)),
+    opening: ({ az: zone }, data) => actions().addedCapture(zoneLink(zone, data)),
     steps: captureJoinProtocolSteps,
   },
   ddl: {
@@ -287,14 +287,14 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
 
   fault: {
     opening: describeFaultStart,
-    steps(action, evidence) {
+    steps(action, data) {
       const zone = cutZoneOf(action);
       // Show only the cluster's recovery. Captures in the isolated zone also lose their spans, but a second row of protocol steps would not
       // fit.
-      return clusterRecoveryProtocolSteps(evidence, zone === null ? [] : inZone(zone, evidence));
+      return clusterRecoveryProtocolSteps(data, zone === null ? [] : inZone(zone, data));
     },
   },
-  heal: { opening: (_, evidence) => describeFaultHeal(evidence), steps: whatFollows },
+  heal: { opening: (_, data) => describeFaultHeal(data), steps: whatFollows },
   reroll: { ...CHOSEN, steps: () => [] },
   expectRecovery: CHOSEN,
   continueRun: CHOSEN,
@@ -313,20 +313,20 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
 
   sql: {
     opening: ({ text }) => actions().sent(text),
-    steps: ({ text }, evidence) => [
-      expectedProtocolStep(say.story.steps.sent, evidence),
+    steps: ({ text }, data) => [
+      expectedProtocolStep(say.story.steps.sent, data),
       expectedProtocolStep(
         say.story.steps.answered,
-        firstEventSinceCommand(evidence, 'stream.answered', (event) => event.text === text),
+        firstEventSinceCommand(data, 'stream.answered', (event) => event.text === text),
       ),
       // A SELECT changes nothing, so a later restart of the cluster is not one of its steps.
-      ...(/^\s*select\b/i.test(text) ? [] : clusterRecoveryProtocolSteps(evidence)),
+      ...(/^\s*select\b/i.test(text) ? [] : clusterRecoveryProtocolSteps(data)),
     ],
-    reply({ text }, evidence) {
-      const answered = firstEventSinceCommand(evidence, 'stream.answered', (event) => event.text === text);
+    reply({ text }, data) {
+      const answered = firstEventSinceCommand(data, 'stream.answered', (event) => event.text === text);
       if (answered === undefined) return undefined;
       const words = tell(answered.says);
-      const isOneOfMany = evidence.frame.streams.length > 1;
+      const isOneOfMany = data.frame.streams.length > 1;
       return {
         at: answered.at,
         words: isOneOfMany ? say.story.answerOf(answered.stream, words) : say.story.answer(words),
@@ -339,9 +339,9 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   },
   failActor: {
     opening: ({ view }) => actions().failedView(view),
-    steps: (_, evidence) => [
-      expectedProtocolStep(say.story.steps.actorFails, evidence),
-      ...clusterRecoveryProtocolSteps(evidence),
+    steps: (_, data) => [
+      expectedProtocolStep(say.story.steps.actorFails, data),
+      ...clusterRecoveryProtocolSteps(data),
     ],
   },
   failUpload: CHOSEN,
@@ -353,16 +353,16 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
 };
 
 /** Returns an action's opening text, steps, reply and completion time, from its entry in `NARRATIONS`. */
-export function narrateAction(action: Action, evidence: CommandNarrationData) {
-  return apply(action.do, action, evidence);
+export function narrateAction(action: Action, data: CommandNarrationData) {
+  return apply(action.do, action, data);
 }
 
-function apply<K extends ActionKind>(kind: K, action: ActionOf[K], evidence: CommandNarrationData) {
+function apply<K extends ActionKind>(kind: K, action: ActionOf[K], data: CommandNarrationData) {
   const narration = NARRATIONS[kind];
   return {
-    opening: narration.opening(action, evidence),
-    steps: narration.steps(action, evidence),
-    reply: narration.reply?.(action, evidence),
-    doneAt: narration.doneAt?.(action, evidence),
+    opening: narration.opening(action, data),
+    steps: narration.steps(action, data),
+    reply: narration.reply?.(action, data),
+    doneAt: narration.doneAt?.(action, data),
   };
 }

@@ -14,59 +14,51 @@ import type { CommandNarrationData, TimedEvent, ProtocolStep } from './command-d
 const BURST_US = 50_000;
 
 /** Finds the milestone events of a Region split, as far as the trace has them. */
-export function splitEventsOf({ region }: ActionOf['splitRegion'], evidence: CommandNarrationData) {
-  const proposed = firstEventSinceCommand(
-    evidence,
-    'region.split-proposed',
-    (event) => event.region === region,
-  );
+export function splitEventsOf({ region }: ActionOf['splitRegion'], data: CommandNarrationData) {
+  const proposed = firstEventSinceCommand(data, 'region.split-proposed', (event) => event.region === region);
   const fresh = proposed?.newRegion ?? 0;
   const cut = firstEventSinceCommand(
-    evidence,
+    data,
     'region.updated',
     (event) => event.region === fresh && event.reason === 'split-new',
   );
-  const elected = leaderOf(evidence, fresh);
-  return { proposed, cut, elected, ready: readyAfter(evidence, fresh, elected, elected?.store) };
+  const elected = leaderOf(data, fresh);
+  return { proposed, cut, elected, ready: readyAfter(data, fresh, elected, elected?.store) };
 }
 
-export function mergeEventsOf({ region }: ActionOf['mergeRegion'], evidence: CommandNarrationData) {
+export function mergeEventsOf({ region }: ActionOf['mergeRegion'], data: CommandNarrationData) {
   const frozen = firstEventSinceCommand(
-    evidence,
+    data,
     'region.updated',
     (event) => event.region === region && event.reason === 'prepare-merge',
   );
-  const closed = firstEventSinceCommand(
-    evidence,
-    'region.merge-committed',
-    (event) => event.source === region,
-  );
-  return { frozen, closed, ready: readyAfter(evidence, closed?.region ?? 0, closed) };
+  const closed = firstEventSinceCommand(data, 'region.merge-committed', (event) => event.source === region);
+  return { frozen, closed, ready: readyAfter(data, closed?.region ?? 0, closed) };
 }
 
 export function leaderTransferEventsOf(
   { region, store }: ActionOf['transferLeader'],
-  evidence: CommandNarrationData,
+  data: CommandNarrationData,
 ) {
-  const told = firstEventSinceCommand(
-    evidence,
+  const firstEvent = firstEventSinceCommand(
+    data,
     'raft.transfer-started',
     (event) => event.region === region && event.to === store,
   );
   const asks = firstEventSinceCommand(
-    evidence,
+    data,
     'raft.role-changed',
     (event) => event.region === region && event.store === store && event.role === 'candidate',
   );
-  const elected = leaderOf(evidence, region, store);
-  return { told, asks, elected, ready: readyAfter(evidence, region, elected, store) };
+  const elected = leaderOf(data, region, store);
+  return { told: firstEvent, asks, elected, ready: readyAfter(data, region, elected, store) };
 }
 
 export function splitProtocolSteps(
   action: ActionOf['splitRegion'],
-  evidence: CommandNarrationData,
+  data: CommandNarrationData,
 ): ProtocolStep[] {
-  const { proposed, cut, elected, ready } = splitEventsOf(action, evidence);
+  const { proposed, cut, elected, ready } = splitEventsOf(action, data);
   const { steps } = say.story;
   return [
     expectedProtocolStep(steps.proposed, proposed),
@@ -76,39 +68,36 @@ export function splitProtocolSteps(
       elected,
     ),
     expectedProtocolStep(steps.takesWrites, ready),
-    ...capturesFollow(evidence, proposed?.newRegion ?? 0, elected),
+    ...capturesFollow(data, proposed?.newRegion ?? 0, elected),
   ];
 }
 
 export function mergeProtocolSteps(
   action: ActionOf['mergeRegion'],
-  evidence: CommandNarrationData,
+  data: CommandNarrationData,
 ): ProtocolStep[] {
-  const { frozen, closed, ready } = mergeEventsOf(action, evidence);
+  const { frozen, closed, ready } = mergeEventsOf(action, data);
   const { steps } = say.story;
   return [
     expectedProtocolStep(steps.frozen(action.region), frozen),
     expectedProtocolStep(steps.seamCloses, closed),
     expectedProtocolStep(steps.takesWrites, ready),
-    ...capturesFollow(evidence, closed?.region ?? 0, closed),
+    ...capturesFollow(data, closed?.region ?? 0, closed),
   ];
 }
 
 export function leaderTransferProtocolSteps(
   action: ActionOf['transferLeader'],
-  evidence: CommandNarrationData,
+  data: CommandNarrationData,
 ): ProtocolStep[] {
-  const { told, asks, elected, ready } = leaderTransferEventsOf(action, evidence);
+  const { told, asks, elected, ready } = leaderTransferEventsOf(action, data);
   const { steps } = say.story;
   return [
     expectedProtocolStep(steps.campaignNow, told),
     expectedProtocolStep(steps.asksForVotes, asks),
     expectedProtocolStep(steps.leads, elected),
-    expectedProtocolStep(
-      ready?.kind === 'ts.led' ? clockStep(ready, evidence) : steps.freshTimestamps,
-      ready,
-    ),
-    ...capturesFollow(evidence, action.region, elected),
+    expectedProtocolStep(ready?.kind === 'ts.led' ? clockStep(ready, data) : steps.freshTimestamps, ready),
+    ...capturesFollow(data, action.region, elected),
   ];
 }
 
@@ -129,40 +118,37 @@ function clockStep(
 /** Returns the protocol steps of adding, removing or moving a replica. */
 export function membershipProtocolSteps(
   { region }: { readonly region: RegionId },
-  evidence: CommandNarrationData,
+  data: CommandNarrationData,
 ): ProtocolStep[] {
   const ofRegion = (event: { readonly region: RegionId }) => event.region === region;
   const changed = firstEventSinceCommand(
-    evidence,
+    data,
     'region.updated',
     (event) => ofRegion(event) && event.reason === 'conf-change',
   );
   const { steps } = say.story;
   return [
     expectedProtocolStep(steps.membershipChanges, changed),
-    ...protocolStepIfFound(
-      steps.snapshotSent,
-      firstEventSinceCommand(evidence, 'raft.snapshot-sent', ofRegion),
-    ),
-    expectedProtocolStep(steps.done, firstEventSinceCommand(evidence, 'pd.operator-finished', ofRegion)),
+    ...protocolStepIfFound(steps.snapshotSent, firstEventSinceCommand(data, 'raft.snapshot-sent', ofRegion)),
+    expectedProtocolStep(steps.done, firstEventSinceCommand(data, 'pd.operator-finished', ofRegion)),
   ];
 }
 
 /** Returns the event in which PD cancelled the operator that the command created, if PD did. */
 export function operatorCancellation(
-  evidence: CommandNarrationData,
+  data: CommandNarrationData,
 ): TimedEvent<'pd.operator-cancelled'> | undefined {
-  const created = firstEventSinceCommand(evidence, 'pd.operator-created', ({ at }) => at === evidence.at);
+  const created = firstEventSinceCommand(data, 'pd.operator-created', ({ at }) => at === data.at);
   return firstEventSinceCommand(
-    evidence,
+    data,
     'pd.operator-cancelled',
     ({ operator }) => operator === created?.operator,
   );
 }
 
-function leaderOf(evidence: CommandNarrationData, region: RegionId, store?: StoreId) {
+function leaderOf(data: CommandNarrationData, region: RegionId, store?: StoreId) {
   return firstEventSinceCommand(
-    evidence,
+    data,
     'raft.role-changed',
     (event) => event.region === region && event.role === 'leader' && event.store === (store ?? event.store),
   );
@@ -170,32 +156,30 @@ function leaderOf(evidence: CommandNarrationData, region: RegionId, store?: Stor
 
 /** Finds the event after which a new leader can timestamp writes: it has fresh timestamps from PD, or has advanced its hybrid clock. */
 function readyAfter(
-  evidence: CommandNarrationData,
+  data: CommandNarrationData,
   region: RegionId,
   after: { readonly at: SimTime } | undefined,
   store?: StoreId,
 ) {
   const test = (event: TimedEvent<'ts.synced' | 'ts.led'>) =>
     event.region === region && event.store === (store ?? event.store) && event.at >= (after?.at ?? Infinity);
-  return (
-    firstEventSinceCommand(evidence, 'ts.led', test) ?? firstEventSinceCommand(evidence, 'ts.synced', test)
-  );
+  return firstEventSinceCommand(data, 'ts.led', test) ?? firstEventSinceCommand(data, 'ts.synced', test);
 }
 
 function capturesFollow(
-  evidence: CommandNarrationData,
+  data: CommandNarrationData,
   region: RegionId,
   after: { readonly at: SimTime } | undefined,
 ): ProtocolStep[] {
-  if (evidence.frame.changefeeds.length === 0) return [];
+  if (data.frame.changefeeds.length === 0) return [];
   const scans = eventsSinceCommand(
-    evidence,
+    data,
     'cdc.initialized',
     (event) => event.region === region && event.at >= (after?.at ?? Infinity),
   );
   const last = scans.findLast(({ at }) => at < (scans[0]?.at ?? 0) + BURST_US);
   const asked = firstEventSinceCommand(
-    evidence,
+    data,
     'cdc.subscribed',
     ({ requestId }) => requestId === last?.requestId,
   );

@@ -44,8 +44,8 @@ export function describeReadClientProblem({ result, reads }: Outcome): string | 
 export function appendReadProblems(words: string, outcome: Outcome): string {
   const reads = describeReadClientProblem(outcome);
   const waits = outcome.reads?.waits ?? [];
-  const isTold = waits.length > 0 && waits.every(({ reader }) => words.includes(`“${reader}”`));
-  if (reads === null || words.endsWith(reads) || isTold) return words;
+  const isReported = waits.length > 0 && waits.every(({ reader }) => words.includes(`“${reader}”`));
+  if (reads === null || words.endsWith(reads) || isReported) return words;
   return words === '' ? reads : `${words}${say.story.space}${reads}`;
 }
 

@@ -17,9 +17,9 @@ import { describeReadClientProblem } from './run-problems.ts';
 /** Sentences about what is waiting in the cluster. They use only the present frame, so they are true whatever led to it. */
 
 /** Describes a wait that will not end until somebody acts; null if there is none. */
-export function describeBlockedWait(frame: Frame, told?: Action): string | null {
+export function describeBlockedWait(frame: Frame, narrated?: Action): string | null {
   const waits = currentWaitsOf(frame.outcome).filter(({ cause }) => blocksUntilUserActs(cause));
-  return gravest(waits, frame, told) ?? describePdOutage(frame);
+  return gravest(waits, frame, narrated) ?? describePdOutage(frame);
 }
 
 /** Describes the loss of PD, if it lasts until somebody acts; else null. Cached timestamps may hide that loss from every write. */
@@ -33,17 +33,17 @@ export function describePdOutage(frame: Frame): string | null {
 }
 
 /**
- * Describes what waits, why, and until what; null if no wait lasts long enough to be read. `told` is the action that the sentence has just
+ * Describes what waits, why, and until what; null if no wait lasts long enough to be read. `narrated` is the action that the sentence has just
  * named.
  */
-export function describeCurrentWait(frame: Frame, told?: Action): string | null {
+export function describeCurrentWait(frame: Frame, narrated?: Action): string | null {
   const waits = currentWaitsOf(frame.outcome);
   if (waits.length === 0) return null;
-  const lasting = waits.filter(({ cause }) => !isPassing(cause, told));
+  const lasting = waits.filter(({ cause }) => !isPassing(cause, narrated));
   return (
-    describeBlockedWait(frame, told) ??
-    gravest(lasting, frame, told) ??
-    viewsWaitingOnSlowViewText(told, frame)
+    describeBlockedWait(frame, narrated) ??
+    gravest(lasting, frame, narrated) ??
+    viewsWaitingOnSlowViewText(narrated, frame)
   );
 }
 
@@ -51,16 +51,16 @@ export function describeCurrentWait(frame: Frame, told?: Action): string | null 
  * Like `describeCurrentWait`, for a wait that has outlasted the measurement of a command's effects. By then even a wait for an ordinary
  * recovery step is reported.
  */
-export function describeOverdueWait(frame: Frame, told: Action): string | null {
-  return describeCurrentWait(frame, told) ?? gravest(currentWaitsOf(frame.outcome), frame, told);
+export function describeOverdueWait(frame: Frame, narrated: Action): string | null {
+  return describeCurrentWait(frame, narrated) ?? gravest(currentWaitsOf(frame.outcome), frame, narrated);
 }
 
 /**
  * True if the cause of a wait is not worth a sentence. A client's back-off and the ordinary steps of a recovery last only milliseconds, and
  * are shown as protocol steps. A view that the user has just slowed down already has its own sentence.
  */
-function isPassing({ end, says, fault }: Cause, told: Action | undefined): boolean {
-  if (says[0] === 'cause.view-slow') return told?.do === 'slowView' && told.view === says[1];
+function isPassing({ end, says, fault }: Cause, narrated: Action | undefined): boolean {
+  if (says[0] === 'cause.view-slow') return narrated?.do === 'slowView' && narrated.view === says[1];
   return says[0] === 'cause.backoff' || (end === 'step' && fault === null);
 }
 
@@ -69,14 +69,19 @@ export function isDeliveryCatchingUp({ state, wrong, cause }: Delivery): boolean
   return state === 'behind' && wrong === 0 && cause !== null && isPassing(cause, undefined);
 }
 
-/** Describes the most serious wait, and names all Regions whose writes wait. Refused writes come first, then a wait caused by the action `told`, whose root cause is not repeated. */
-function gravest(waits: readonly WaiterWithCause[], frame: Frame, told: Action | undefined): string | null {
+/** Describes the most serious wait, and names all Regions whose writes wait. Refused writes come first, then a wait caused by the action `narrated`, whose root cause is not repeated. */
+function gravest(
+  waits: readonly WaiterWithCause[],
+  frame: Frame,
+  narrated: Action | undefined,
+): string | null {
   // Report refused writes first: they are worse than any wait.
   const refusal = waits.find(({ refused }) => refused);
-  const own = refusal === undefined ? told && waits.find(({ cause }) => isRootOf(told, cause)) : undefined;
+  const own =
+    refusal === undefined ? narrated && waits.find(({ cause }) => isRootOf(narrated, cause)) : undefined;
   // Prefer other waits to that of a client which something else has stopped. That wait would read as the action's effect, and hide the real
   // effect.
-  const first = refusal ?? own ?? (told && waits.find((each) => !isClientStopped(each))) ?? waits[0];
+  const first = refusal ?? own ?? (narrated && waits.find((each) => !isClientStopped(each))) ?? waits[0];
   if (first === undefined) return null;
   const all = currentWaitsOf(frame.outcome).filter(({ what }) => what[0] === first.what[0]);
   const alike = all.filter(
@@ -97,7 +102,7 @@ function gravest(waits: readonly WaiterWithCause[], frame: Frame, told: Action |
   const words = isJoined
     ? markUpEntityNames(describeCause(['wait.for', wait.what, [`end.${end}`]], frame))
     : describeOneWait(wait, frame, own !== undefined);
-  const others = all.filter((each) => !group.includes(each) && !isPassing(each.cause, told));
+  const others = all.filter((each) => !group.includes(each) && !isPassing(each.cause, narrated));
   const rest = regionsOf(others).filter((id) => !regionsOf(group).includes(id));
   return rest.length === 0 ? words : `${words}${say.story.space}${say.story.situations.alsoWaiting(rest)}`;
 }
@@ -120,13 +125,13 @@ function waiterOfAll({ what }: WaiterWithCause, group: readonly WaiterWithCause[
   return what[0] === 'waiter.reader' ? [what[0], group.map((each) => each.what[1]).join(', ')] : what;
 }
 
-function describeOneWait(wait: WaiterWithCause, frame: Frame, isRootTold: boolean): string {
+function describeOneWait(wait: WaiterWithCause, frame: Frame, isRootNamed: boolean): string {
   const dedicated =
     wait.refused === true
       ? null
-      : (clientWords(wait, frame, isRootTold) ?? commonWords(wait, frame, isRootTold));
+      : (clientWords(wait, frame, isRootNamed) ?? commonWords(wait, frame, isRootNamed));
   return (
-    dedicated ?? markUpEntityNames(describeCause(isRootTold ? tellEnd(wait) : describeWait(wait), frame))
+    dedicated ?? markUpEntityNames(describeCause(isRootNamed ? tellEnd(wait) : describeWait(wait), frame))
   );
 }
 
@@ -145,8 +150,8 @@ function isRootOf(action: Action, { says, who, fault }: Cause): boolean {
  */
 function tellEnd(wait: WaiterWithCause): WaitStatement {
   const { says, end } = wait.cause;
-  const isNews = says[0] === 'cause.refused' || says[0] === 'cause.zone-cut-off';
-  return isNews || end === 'step' ? describeWait(wait) : ['wait.for', wait.what, [`end.${end}`]];
+  const isNew = says[0] === 'cause.refused' || says[0] === 'cause.zone-cut-off';
+  return isNew || end === 'step' ? describeWait(wait) : ['wait.for', wait.what, [`end.${end}`]];
 }
 
 function isClientStopped({ what, cause: { chain, end } }: WaiterWithCause): boolean {
@@ -157,15 +162,15 @@ function isClientStopped({ what, cause: { chain, end } }: WaiterWithCause): bool
  * Describes the wait of a read client, or of a client that is down or paused; null for other waits. A read client's wait is described only
  * if the sentence has already named the root cause. A stopped client sends no writes, so none is said to wait.
  */
-function clientWords({ what, cause }: WaiterWithCause, frame: Frame, isRootTold: boolean): string | null {
-  if (what[0] === 'waiter.reader') return isRootTold ? describeReadClientProblem(frame.outcome) : null;
+function clientWords({ what, cause }: WaiterWithCause, frame: Frame, isRootNamed: boolean): string | null {
+  if (what[0] === 'waiter.reader') return isRootNamed ? describeReadClientProblem(frame.outcome) : null;
   if (!isClientStopped({ what, cause })) return null;
   const words = say.story.situations;
-  return isRootTold ? words.sendsNothing : words.noClient(describeCause(cause.says, frame));
+  return isRootNamed ? words.sendsNothing : words.noClient(describeCause(cause.says, frame));
 }
 
 /** Returns a dedicated sentence for the most common kinds of wait, such as a Region without a leader; null for any other wait. */
-function commonWords({ what, cause }: WaiterWithCause, frame: Frame, isRootTold: boolean): string | null {
+function commonWords({ what, cause }: WaiterWithCause, frame: Frame, isRootNamed: boolean): string | null {
   const words = say.story.situations;
   const root = markUpEntityNames(describeCause(cause.says, frame));
   const first = cause.chain[0]?.[0];
@@ -174,9 +179,9 @@ function commonWords({ what, cause }: WaiterWithCause, frame: Frame, isRootTold:
   // A client waiting for a leader does not prove that the Region has none: the leader may only be unreachable.
   const isLeaderless =
     regions.length > 0 && regions.every((id) => regionsById(frame.regions).get(id)?.leader === 0);
-  if (isRootTold && first === 'via.leader' && isLeaderless) return words.noLeader(regions);
-  const isProcessTold = isRootTold && cause.fault === null;
-  if (isProcessTold && first === 'via.span' && cause.end === 'lease') return words.spansStand;
+  if (isRootNamed && first === 'via.leader' && isLeaderless) return words.noLeader(regions);
+  const isProcessNamed = isRootNamed && cause.fault === null;
+  if (isProcessNamed && first === 'via.span' && cause.end === 'lease') return words.spansStand;
   if (!blocksUntilUserActs(cause)) return null;
   if (first === 'via.replicas') return words.mergeWaits(root);
   if (first === 'via.majority' && regions.length > 0)

@@ -16,15 +16,15 @@ import { spanTakeoverProtocolSteps } from './outage-steps.ts';
  * Finds the events in which a TiCDC span began to move, and in which the target capture took it over. Spans that are reassigned from a lost
  * capture start in the state `Absent`, and so do not match.
  */
-export function spanMoveEventsOf({ to: target }: ActionOf['moveSpan'], evidence: CommandNarrationData) {
+export function spanMoveEventsOf({ to: target }: ActionOf['moveSpan'], data: CommandNarrationData) {
   const isTarget = (capture: string | null) => capture !== null && processOfCapture(capture) === target;
   const began = firstEventSinceCommand(
-    evidence,
+    data,
     'span.state-changed',
     ({ from, to, secondary }) => from === 'Replicating' && to === 'Prepare' && isTarget(secondary),
   );
   const done = firstEventSinceCommand(
-    evidence,
+    data,
     'span.state-changed',
     ({ span, to, primary }) => span === began?.span && to === 'Replicating' && isTarget(primary),
   );
@@ -33,30 +33,30 @@ export function spanMoveEventsOf({ to: target }: ActionOf['moveSpan'], evidence:
 
 export function spanMoveProtocolSteps(
   action: ActionOf['moveSpan'],
-  evidence: CommandNarrationData,
+  data: CommandNarrationData,
 ): ProtocolStep[] {
-  const { began, done } = spanMoveEventsOf(action, evidence);
+  const { began, done } = spanMoveEventsOf(action, data);
   if (began === undefined) return [];
   return stepsOf(
-    evidence,
+    data,
     ({ span, at }) => span === began.span && at >= began.at && at <= (done?.at ?? Infinity),
   );
 }
 
-export function captureJoinProtocolSteps(_: unknown, evidence: CommandNarrationData): ProtocolStep[] {
-  const registered = firstEventSinceCommand(evidence, 'capture.registered');
+export function captureJoinProtocolSteps(_: unknown, data: CommandNarrationData): ProtocolStep[] {
+  const registered = firstEventSinceCommand(data, 'capture.registered');
   return [
     expectedProtocolStep(say.story.steps.registers, registered),
-    ...stepsOf(evidence, ({ primary, secondary }) => (secondary ?? primary) === registered?.capture),
+    ...stepsOf(data, ({ primary, secondary }) => (secondary ?? primary) === registered?.capture),
   ];
 }
 
 /** Returns a sentence if the balancer has moved the span on to another capture since; else null. */
-export function spanMovedAgainText(action: Action, evidence: CommandNarrationData): string | null {
+export function spanMovedAgainText(action: Action, data: CommandNarrationData): string | null {
   if (action.do !== 'moveSpan') return null;
-  const { done } = spanMoveEventsOf(action, evidence);
-  if (!hasHappened(done, evidence) || evidence.frame.at < done.at) return null;
-  const holders = evidence.frame.captures.filter(({ spans }) =>
+  const { done } = spanMoveEventsOf(action, data);
+  if (!hasHappened(done, data) || data.frame.at < done.at) return null;
+  const holders = data.frame.captures.filter(({ spans }) =>
     spans.some(({ changefeed, span }) => changefeed === done.changefeed && span === done.span),
   );
   const [holder] = holders;
@@ -66,10 +66,10 @@ export function spanMovedAgainText(action: Action, evidence: CommandNarrationDat
 }
 
 function stepsOf(
-  evidence: CommandNarrationData,
+  data: CommandNarrationData,
   isOwn: (change: TimedEvent<'span.state-changed'>) => boolean,
 ): ProtocolStep[] {
-  const own = filterNarrationRecords(evidence, ({ at, event }) =>
+  const own = filterNarrationRecords(data, ({ at, event }) =>
     event.kind === 'span.state-changed' ? isOwn({ ...event, at }) : event.kind === 'cdc.initialized',
   );
   return spanTakeoverProtocolSteps(own, 0, []);

@@ -25,8 +25,8 @@ function lastStep(event: TraceEvent, clockBefore = 0) {
     records: [WON, event].map((each, n) => ({ n, at: n, by: 'store-2', item: n, cause: 0, event: each })),
     before: { leaders: [], spans: [], clocks: [[2, clockBefore as Ts]], load: FRAME.load },
   };
-  const evidence = { at: 0, frame: FRAME, experiment } as CommandNarrationData;
-  return leaderTransferProtocolSteps({ do: 'transferLeader', region: 1, store: 2 }, evidence).at(-1);
+  const data = { at: 0, frame: FRAME, experiment } as CommandNarrationData;
+  return leaderTransferProtocolSteps({ do: 'transferLeader', region: 1, store: 2 }, data).at(-1);
 }
 
 test.each([

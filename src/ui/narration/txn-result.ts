@@ -8,7 +8,7 @@ import type { TraceFetcher } from '../subjects/subject.ts';
 /** A transaction that was given a name by a command, and has ended. */
 type Ended = TxnTimeline & { readonly name: string; readonly end: NonNullable<TxnTimeline['end']> };
 
-type Answer = (lives: readonly Ended[]) => readonly string[];
+type Answer = (timelines: readonly Ended[]) => readonly string[];
 
 const words = () => say.txn.result;
 const isCommitted = ({ end }: Ended) => end.is === 'committed';
@@ -16,28 +16,30 @@ const heldUs = ({ hold, end }: Ended) => (hold === null ? 0 : (hold.to ?? end.at
 const waitedUs = ({ waits }: Ended) => waits.reduce((sum, { from, to }) => sum + (to ?? from) - from, 0);
 
 const ANSWERS: Readonly<Record<string, Answer | undefined>> = {
-  'txn-follow': (lives) =>
-    lives
+  'txn-follow': (timelines) =>
+    timelines
       .slice(0, 1)
       .flatMap(({ name, from, end, copies: [copy] }) =>
         typeof copy?.doneAt === 'number'
           ? [words().delivered(name, end.at - from, copy.doneAt - end.at)]
           : [],
       ),
-  'txn-long-or-large': (lives) =>
-    lives
+  'txn-long-or-large': (timelines) =>
+    timelines
       .filter(isCommitted)
-      .map((life) => words().held(life.name, life.rows, life.end.at - life.from, heldUs(life))),
-  'txn-deadlock': (lives) =>
-    lives.flatMap((life) => {
-      const closing = life.waits.find(({ deadlockAt }) => deadlockAt !== null);
-      if (closing !== undefined) return [words().victim(life.name, life.end.at - closing.from)];
-      return isCommitted(life) ? [words().survivor(life.name, waitedUs(life))] : [];
+      .map((timeline) =>
+        words().held(timeline.name, timeline.rows, timeline.end.at - timeline.from, heldUs(timeline)),
+      ),
+  'txn-deadlock': (timelines) =>
+    timelines.flatMap((timeline) => {
+      const closing = timeline.waits.find(({ deadlockAt }) => deadlockAt !== null);
+      if (closing !== undefined) return [words().victim(timeline.name, timeline.end.at - closing.from)];
+      return isCommitted(timeline) ? [words().survivor(timeline.name, waitedUs(timeline))] : [];
     }),
-  'txn-fair-queue': (lives) =>
-    lives
-      .filter((life) => isCommitted(life) && life.waits.length > 0)
-      .map((life) => words().survivor(life.name, waitedUs(life))),
+  'txn-fair-queue': (timelines) =>
+    timelines
+      .filter((timeline) => isCommitted(timeline) && timeline.waits.length > 0)
+      .map((timeline) => words().survivor(timeline.name, waitedUs(timeline))),
   'txn-locks-move': ([holder, ...waiters]) =>
     holder === undefined || waiters.length === 0
       ? []
@@ -50,20 +52,20 @@ const ANSWERS: Readonly<Record<string, Answer | undefined>> = {
             Math.min(...waiters.map(waitedUs)),
           ),
         ],
-  'txn-lock-lost': (lives) =>
-    lives
+  'txn-lock-lost': (timelines) =>
+    timelines
       .filter(({ lost }) => lost.length > 0)
       .map(({ name, lost, end }) =>
         words().lost(name, lost.length, end.is === 'aborted' && end.error !== null ? tell(end.error) : null),
       ),
-  'txn-large-sink': ([life]) =>
-    (life?.copies ?? []).flatMap(({ database, pieces }) =>
-      life === undefined || database === null
+  'txn-large-sink': ([timeline]) =>
+    (timeline?.copies ?? []).flatMap(({ database, pieces }) =>
+      timeline === undefined || database === null
         ? []
         : [
             words().pieces(
               database,
-              life.rows,
+              timeline.rows,
               pieces.length,
               (pieces.at(-1)?.at ?? 0) - (pieces[0]?.at ?? 0),
             ),
@@ -80,7 +82,9 @@ export async function describeTxnStoryResult(
   const answer = ANSWERS[story];
   if (answer === undefined) return null;
   const { records } = await ask({ ...TXN_TIMELINE_FILTER, before: now });
-  const lives = new TxnTimelineReader().upTo(now, records, null);
-  const sentences = answer(lives.filter((life): life is Ended => life.name !== null && life.end !== null));
+  const timelines = new TxnTimelineReader().upTo(now, records, null);
+  const sentences = answer(
+    timelines.filter((timeline): timeline is Ended => timeline.name !== null && timeline.end !== null),
+  );
   return sentences.length === 0 ? null : sentences.join(say.story.space);
 }

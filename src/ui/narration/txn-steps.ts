@@ -9,9 +9,9 @@ type Statement = ActionOf['txnBegin' | 'txnUpdate' | 'txnCommit' | 'txnRollback'
 /** The actions that change who leads a Region, or which Region a key is in. */
 const MOVES_LOCKS: ReadonlySet<string> = new Set(['splitRegion', 'mergeRegion', 'transferLeader']);
 
-interface Told {
+interface CommandWithData {
   readonly command: Action;
-  readonly evidence: CommandNarrationData;
+  readonly data: CommandNarrationData;
 }
 
 export function describeTxnStatement(action: Statement): string {
@@ -24,10 +24,10 @@ export function describeTxnStatement(action: Statement): string {
 }
 
 /** Returns a step for the answer to this transaction statement, after steps for the earlier statements that were sent with it. */
-export function txnStatementProtocolSteps(action: Statement, evidence: CommandNarrationData): ProtocolStep[] {
+export function txnStatementProtocolSteps(action: Statement, data: CommandNarrationData): ProtocolStep[] {
   const words = say.txn.steps;
-  const answers = answersTo(action.txn, evidence);
-  const own = answerTo(action, evidence);
+  const answers = answersTo(action.txn, data);
+  const own = answerTo(action, data);
   const earlier = (['txnBegin', 'txnUpdate'] as const).flatMap((kind) => {
     const found = answers.find((answer) => isOf(kind, answer));
     return found === undefined || kind === action.do || isFailure(found)
@@ -41,8 +41,8 @@ export function txnStatementProtocolSteps(action: Statement, evidence: CommandNa
 }
 
 /** Describes the statements of one click (Make a transfer, Hold a row or Large transaction) as a single action; null for any other commands. */
-export function describeAsOneTxn(told: readonly Told[]): string | null {
-  const [begin, update, commit, ...rest] = told.map(({ command }) => command);
+export function describeAsOneTxn(described: readonly CommandWithData[]): string | null {
+  const [begin, update, commit, ...rest] = described.map(({ command }) => command);
   if (begin?.do !== 'txnBegin' || update?.do !== 'txnUpdate' || update.txn !== begin.txn) return null;
   const { txn, account, rows = 1, rowBytes = 0, to } = update;
   if (rest.length > 0) return null;
@@ -55,16 +55,16 @@ export function describeAsOneTxn(told: readonly Told[]): string | null {
 }
 
 /** Describes the result of the last command if it is a transaction statement, else what became of the locks; '' if there is nothing to say. */
-export function txnProgressText(told: readonly Told[]): string {
-  const [first, last] = [told[0], told.at(-1)];
-  if (first === undefined || last === undefined || last.evidence.frame.transactions === null) return '';
-  const { command, evidence } = last;
-  if (isStatement(command)) return answerWords(command, evidence);
-  const left = told.some((each) => isClientKill(each.command)) ? locksWithoutClient(evidence.frame) : 0;
-  if (left > 0) return say.txn.fate.left(left);
-  return fateOfLocks(
-    first.evidence,
-    told.some((each) => MOVES_LOCKS.has(each.command.do)),
+export function txnProgressText(described: readonly CommandWithData[]): string {
+  const [first, last] = [described[0], described.at(-1)];
+  if (first === undefined || last === undefined || last.data.frame.transactions === null) return '';
+  const { command, data } = last;
+  if (isStatement(command)) return answerWords(command, data);
+  const left = described.some((each) => isClientKill(each.command)) ? locksWithoutClient(data.frame) : 0;
+  if (left > 0) return say.txn.outcome.left(left);
+  return outcomeOfLocks(
+    first.data,
+    described.some((each) => MOVES_LOCKS.has(each.command.do)),
   );
 }
 
@@ -87,14 +87,14 @@ function isStatement(action: Action): action is Statement {
   return 'txn' in action;
 }
 
-function answerWords(action: Statement, evidence: CommandNarrationData): string {
-  const found = answerTo(action, evidence);
-  if (!hasHappened(found, evidence)) return '';
+function answerWords(action: Statement, data: CommandNarrationData): string {
+  const found = answerTo(action, data);
+  if (!hasHappened(found, data)) return '';
   const words = say.txn.answered;
   // Report the first failure, since the statements after a failure are only skipped.
-  const { answer, at } = answersTo(action.txn, evidence).find(isFailure) ?? found;
-  const us = at - evidence.at;
-  const skipped = answersTo(action.txn, evidence).find((each) => each.answer[0] === 'answer.txn-not-moved');
+  const { answer, at } = answersTo(action.txn, data).find(isFailure) ?? found;
+  const us = at - data.at;
+  const skipped = answersTo(action.txn, data).find((each) => each.answer[0] === 'answer.txn-not-moved');
   if (skipped !== undefined && skipped.at <= at && !isFailure({ ...found, answer }))
     return say.story.answer(tell(skipped.answer));
   if (answer[0] === 'answer.txn-committed')
@@ -107,35 +107,30 @@ function answerWords(action: Statement, evidence: CommandNarrationData): string 
 }
 
 /** Describes which locks were moved or lost. That happens only to locks in a leader's memory; locks in the Raft log stay with their Region. */
-function fateOfLocks(evidence: CommandNarrationData, isMove: boolean): string {
-  const words = say.txn.fate;
+function outcomeOfLocks(data: CommandNarrationData, isMove: boolean): string {
+  const words = say.txn.outcome;
   const countOf = (found: readonly { readonly at: number; readonly count: number }[]) =>
-    found.reduce((sum, { at, count }) => sum + (at <= evidence.now ? count : 0), 0);
-  const lost = countOf(eventsSinceCommand(evidence, 'txn.locks-lost'));
+    found.reduce((sum, { at, count }) => sum + (at <= data.now ? count : 0), 0);
+  const lost = countOf(eventsSinceCommand(data, 'txn.locks-lost'));
   const moved = (['split', 'transfer', 'merge'] as const).flatMap((why) => {
-    const count = countOf(eventsSinceCommand(evidence, 'txn.locks-moved', (event) => event.why === why));
+    const count = countOf(eventsSinceCommand(data, 'txn.locks-moved', (event) => event.why === why));
     return count === 0 ? [] : [words[why](count)];
   });
-  const told = [...moved, ...(lost === 0 ? [] : [words.lost(lost)])];
-  if (told.length > 0 || !isMove || (evidence.experiment?.closedAt ?? Infinity) > evidence.now)
-    return told.join(say.story.space);
-  const { open = [], locks = [] } = evidence.frame.transactions ?? {};
+  const sentences = [...moved, ...(lost === 0 ? [] : [words.lost(lost)])];
+  if (sentences.length > 0 || !isMove || (data.experiment?.closedAt ?? Infinity) > data.now)
+    return sentences.join(say.story.space);
+  const { open = [], locks = [] } = data.frame.transactions ?? {};
   const isNamed = (ts: number) =>
-    open.some(({ name, startTs, since }) => name !== null && startTs === ts && since < evidence.at);
+    open.some(({ name, startTs, since }) => name !== null && startTs === ts && since < data.at);
   return locks.some(({ startTs }) => isNamed(startTs)) ? words.kept : '';
 }
 
-function answersTo(txn: string, evidence: CommandNarrationData): TimedEvent<'client.answered'>[] {
-  return eventsSinceCommand(evidence, 'client.answered', ({ typed }) =>
-    typed.split(' ').includes(`txn=${txn}`),
-  );
+function answersTo(txn: string, data: CommandNarrationData): TimedEvent<'client.answered'>[] {
+  return eventsSinceCommand(data, 'client.answered', ({ typed }) => typed.split(' ').includes(`txn=${txn}`));
 }
 
-function answerTo(
-  action: Statement,
-  evidence: CommandNarrationData,
-): TimedEvent<'client.answered'> | undefined {
-  return answersTo(action.txn, evidence).find((answer) => isOf(action.do, answer));
+function answerTo(action: Statement, data: CommandNarrationData): TimedEvent<'client.answered'> | undefined {
+  return answersTo(action.txn, data).find((answer) => isOf(action.do, answer));
 }
 
 function isOf(kind: Statement['do'], { typed }: TimedEvent<'client.answered'>): boolean {

@@ -113,7 +113,7 @@ export function defaultActionButtonVerbs(
     regions.find((other) => rangesTouch(region, other)) ??
     regions.find((other) => rangesTouch(other, region));
   const neighbourObstacle = neighbour === undefined ? why.noNeighbour : obstacleIn(neighbour);
-  const heir = heirOf(frame, region, storeOfRef(selection), transfer);
+  const candidate = nextLeaderOf(frame, region, storeOfRef(selection), transfer);
   const about = [refTo.region(region.id)];
   // If the Region cannot be split and the user has not selected it, Split goes to the largest Region that can.
   const candidates = region.hasTwoKeys || region.id === regionOfRef(selection) ? [region] : regions;
@@ -137,13 +137,13 @@ export function defaultActionButtonVerbs(
           target: target.merge(region.id, neighbour.id),
           about: [...about, refTo.region(neighbour.id)],
         },
-    heir === undefined
+    candidate === undefined
       ? disabledActionVerb('move', region.stores.length < 2 ? why.oneReplica : why.noFollower)
       : {
           id: 'move',
-          action: { do: 'transferLeader', region: region.id, store: heir },
-          target: target.move(region.id, heir),
-          about: [refTo.peer(region.id, heir)],
+          action: { do: 'transferLeader', region: region.id, store: candidate },
+          target: target.move(region.id, candidate),
+          about: [refTo.peer(region.id, candidate)],
         },
     last,
   ];
@@ -164,7 +164,7 @@ function obstacleOf(frame: Frame, { id, leader }: RegionRow): string | null {
  * Picks the store to move the leader to: the follower that was clicked, else the previous leader, else the follower with the fewest faults
  * and then the fewest leaders.
  */
-function heirOf(
+function nextLeaderOf(
   frame: Frame,
   region: RegionRow,
   clicked: StoreId | null,

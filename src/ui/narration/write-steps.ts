@@ -101,13 +101,13 @@ export function followUserWrite(
   );
   const steps = nth === 0 ? all : all.with(0, { words: say.ownWrite.stampedAgain, at: followed.stampedAt });
   const done = steps.filter(({ at }) => at !== null && at <= now);
-  const told = { followed, stepsFrom: write.at };
+  const common = { followed, stepsFrom: write.at };
   if (failedAt !== null && failedAt <= now)
-    return { ...told, steps: [...done, { words: say.ownWrite.failed, at: failedAt }] };
+    return { ...common, steps: [...done, { words: say.ownWrite.failed, at: failedAt }] };
   const cause = done.length < steps.length ? obstacleOf(followed, region, frame, now) : null;
-  if (cause === null) return { ...told, steps };
+  if (cause === null) return { ...common, steps };
   return {
-    ...told,
+    ...common,
     steps: [
       ...done,
       { words: say.ownWrite.waits(describeCause(cause.says, frame)), at: null, isObstacle: true },
@@ -123,8 +123,8 @@ export function followTestWrite(
   now: SimTime,
 ): FollowedWriteProgress | null {
   if (now >= (experiment?.closedAt ?? Infinity)) return null;
-  const told = followUserWrite(experiment?.testWrite, episode, frame, now, true);
-  return told && { ...told.followed, isTest: true };
+  const steps = followUserWrite(experiment?.testWrite, episode, frame, now, true);
+  return steps && { ...steps.followed, isTest: true };
 }
 
 /** Returns the test write that was sent with the user's last action, if that action slowed it and it has been answered. */

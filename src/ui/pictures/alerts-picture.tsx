@@ -10,8 +10,8 @@ import type { DrawingArea } from '../base/drawing-area.ts';
  * Shows each alert rule with its metric, its threshold, and how much of its pending time has passed. When space is short, the rules nearest
  * to firing are kept.
  */
-export function AlertsPicture({ gauges, sheet }: { gauges: readonly AlertGauge[]; sheet: DrawingArea }) {
-  const { w, h, em, hasLabels } = sheet;
+export function AlertsPicture({ gauges, area }: { gauges: readonly AlertGauge[]; area: DrawingArea }) {
+  const { w, h, em, hasLabels } = area;
   const words = say.pictures.alerts;
   const isWide = w > 52 * em;
   const room = Math.max(1, Math.floor(h / (2.5 * em)));
@@ -19,7 +19,7 @@ export function AlertsPicture({ gauges, sheet }: { gauges: readonly AlertGauge[]
   const rowH = h / Math.max(1, kept.length);
   const barW = hasLabels ? (isWide ? 13 : 7.5) * em : w;
   return (
-    <SvgFigure sheet={sheet} name={words.name}>
+    <SvgFigure area={area} name={words.name}>
       {gauges
         .filter((gauge) => kept.includes(gauge))
         .map((gauge, index) => {

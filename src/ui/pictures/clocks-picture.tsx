@@ -21,14 +21,14 @@ const TURN_MS = 4_000;
  * Draws each clock and each version of a key on an axis in timestamp order. The shaded area is the past, from which no new timestamp may be
  * taken.
  */
-export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: DrawingArea }) {
+export function ClocksPicture({ picture, area }: { picture: Picture; area: DrawingArea }) {
   const { key, pastTs } = picture;
   const hidesTags = useIsSpoilerHidden('max-ts');
   // Before the first write it is normal to have no max ts, so hide the tag.
   const clocks = picture.clocks.map(({ tag, ...clock }): TimestampClock =>
     tag === undefined || hidesTags || (tag.ts === TS_ZERO && pastTs === TS_ZERO) ? clock : { ...clock, tag },
   );
-  const { w, h, em, hasLabels } = sheet;
+  const { w, h, em, hasLabels } = area;
   const words = say.pictures.clocks;
   const left = hasLabels ? 5.6 * em : 0;
   const top = hasLabels ? 1.7 * em : 0.4 * em;
@@ -49,7 +49,7 @@ export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: Dra
   const edge = pastTs === TS_ZERO ? left : x(pastTs);
 
   return (
-    <SvgFigure sheet={sheet} name={words.name}>
+    <SvgFigure area={area} name={words.name}>
       {hasLabels &&
         clocks.map(({ process }, index) => (
           <Box
@@ -72,28 +72,23 @@ export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: Dra
         {pastTs !== TS_ZERO && words.unused}
       </Text>
       {clocks.map((clock, index) => (
-        <ClockRow key={clock.process} {...{ clock, sheet, x, rowH, pastTs }} y={top + (index + 0.5) * rowH} />
+        <ClockRow key={clock.process} {...{ clock, area, x, rowH, pastTs }} y={top + (index + 0.5) * rowH} />
       ))}
       <Arrow from={[left, axisY]} to={[w - 2, axisY]} tone="ink" />
-      <Versions {...{ picture, sheet, x, axisY }} />
+      <Versions {...{ picture, area, x, axisY }} />
     </SvgFigure>
   );
 }
 
 interface VersionsProps {
   readonly picture: Picture;
-  readonly sheet: DrawingArea;
+  readonly area: DrawingArea;
   readonly x: (ts: Ts) => number;
   readonly axisY: number;
 }
 
 /** Draws the key's versions at their timestamps on the axis, and the value that a read returns. */
-function Versions({
-  picture: { key, versions, read, pastTs },
-  sheet: { w, h, em },
-  x,
-  axisY,
-}: VersionsProps) {
+function Versions({ picture: { key, versions, read, pastTs }, area: { w, h, em }, x, axisY }: VersionsProps) {
   const words = say.pictures.clocks;
   const [former, last] = [greatest(versions.slice(0, -1), ({ ts }) => ts), versions.at(-1)];
   const isInverted = former !== undefined && last !== undefined && last.ts <= former.ts;
@@ -173,7 +168,7 @@ function Versions({
 
 interface RowProps {
   readonly clock: TimestampClock;
-  readonly sheet: DrawingArea;
+  readonly area: DrawingArea;
   readonly x: (ts: Ts) => number;
   readonly y: number;
   readonly rowH: number;
@@ -204,17 +199,17 @@ function ClockName({ clock, em, y, rowH }: { clock: TimestampClock; em: number; 
   );
 }
 
-function ClockRow({ clock, sheet, x, y, rowH, pastTs }: RowProps) {
+function ClockRow({ clock, area, x, y, rowH, pastTs }: RowProps) {
   const { health, leads, ts, isBehind, jumpedFrom, boundTs } = clock;
-  const { em } = sheet;
+  const { em } = area;
   const radius = Math.min(rowH * 0.42, (leads ? 1.45 : 1.1) * em);
   const tone = firstTrueKey({ accent: isBehind, water: jumpedFrom !== null, ink: leads }, 'quiet');
 
   if (ts === TS_ZERO || health === 'down') return <ClockName {...{ clock, em, y, rowH }} />;
-  const tag = sheet.hasLabels ? layoutMaxTsTag(clock, x, y, rowH, sheet) : null;
+  const tag = area.hasLabels ? layoutMaxTsTag(clock, x, y, rowH, area) : null;
   // Move the clock's dial right if needed, so that it does not cover the tip of the max-ts tag when the clock has just passed its max ts.
   const dialX = tag !== null && ts >= tag.ts ? Math.max(x(ts), tag.x + tag.w + radius + 2) : x(ts);
-  const reading = readingOf(clock, pastTs, sheet.w - dialX > 14 * em);
+  const reading = readingOf(clock, pastTs, area.w - dialX > 14 * em);
   const readingEnd = dialX + radius + 0.4 * em + boldTextWidth(reading, em);
   return (
     <g>

@@ -24,16 +24,16 @@ interface Props {
  */
 export function CommitHistoriesDiagram({
   picture,
-  sheet,
+  area,
   left = 0,
 }: {
   picture: CommitHistoriesPicture;
-  sheet: DrawingArea;
+  area: DrawingArea;
   left?: number;
 }) {
   const pair = picture.pairs.at(-1);
   const showsTool = !useIsSpoilerHidden('recovery-tool');
-  const settled = layoutCommitHistories({ ...picture, isLost: picture.isLost && showsTool }, sheet, left);
+  const settled = layoutCommitHistories({ ...picture, isLost: picture.isLost && showsTool }, area, left);
   const layout = useAnimatedLayout(settled, pair?.primaryTs ?? TS_ZERO);
   const hasTimestamps = !useIsSpoilerHidden('timestamps');
   const { band, lineX, em, tool } = layout;
@@ -41,7 +41,7 @@ export function CommitHistoriesDiagram({
   const props = { picture, layout, hasTimestamps };
   return (
     <SvgFigure
-      sheet={{ ...sheet, em }}
+      area={{ ...area, em }}
       name={say.histories.described(torn, missing)}
       data-picture="histories"
       data-primary-ts={pair?.primaryTs}
@@ -67,7 +67,7 @@ export function CommitHistoriesDiagram({
       {layout.commits.map((commit) => (
         <Commit key={commit.ts} commit={commit} {...props} />
       ))}
-      {sheet.hasLabels && (
+      {area.hasLabels && (
         <>
           <Stamps {...props} />
           {layout === settled && <Counts {...props} />}

@@ -50,25 +50,25 @@ type Layout = ReturnType<typeof layoutDdlBarriers>;
 interface Props {
   readonly picture: Picture;
   readonly layout: Layout;
-  readonly sheet: DrawingArea;
+  readonly area: DrawingArea;
 }
 
 /**
  * The resolved-ts view (tide) with a lane for each table, older changes lower down. A schema change is drawn as a gate that later rows
  * cannot pass.
  */
-export function DdlBarrierDiagram({ picture, sheet }: { picture: Picture; sheet: DrawingArea }) {
+export function DdlBarrierDiagram({ picture, area }: { picture: Picture; area: DrawingArea }) {
   const { lanes, gates, checkpointMs, target, partitions } = picture;
-  const { em } = sheet;
+  const { em } = area;
   const words = say.pictures.gate;
-  const layout = layoutDdlBarriers(picture, sheet);
+  const layout = layoutDdlBarriers(picture, area);
   const { lane, tide, foot, cardH, yOf, isWide } = layout;
-  const props = { picture, layout, sheet };
+  const props = { picture, layout, area };
   const states = gates.map((gate) => `${gate.verb} ${lanes[gate.lane]?.name}: ${words.gates[gate.is]}`);
   const absent = ({ name }: TableLane) => (target?.kind === 'sql-server' ? words.noTable : name);
   const checkpointY = checkpointMs === null ? null : yOf(checkpointMs);
   return (
-    <SvgFigure sheet={sheet} name={words.name([...(picture.jobs.isLocked ? [words.lock] : []), ...states])}>
+    <SvgFigure area={area} name={words.name([...(picture.jobs.isLocked ? [words.lock] : []), ...states])}>
       {lanes.map((each, index) => {
         const box = lane(index);
         const { upstream, downstream } = each;
@@ -77,7 +77,7 @@ export function DdlBarrierDiagram({ picture, sheet }: { picture: Picture; sheet:
         return (
           <g key={index}>
             {upstream !== null && (
-              <TableCard table={upstream} other={downstream} box={{ ...box, y: 0, h: cardH }} sheet={sheet} />
+              <TableCard table={upstream} other={downstream} box={{ ...box, y: 0, h: cardH }} area={area} />
             )}
             <Water box={box} resolvedMs={each.resolvedMs} {...props} />
             <Dots lane={each} box={box} {...props} />
@@ -87,7 +87,7 @@ export function DdlBarrierDiagram({ picture, sheet }: { picture: Picture; sheet:
                 other={upstream}
                 box={{ ...box, y: foot.y, h: cardH }}
                 showsGaps
-                {...{ sheet, isShort }}
+                {...{ area, isShort }}
               />
             )}
             {downstream === null && partitions === null && (
@@ -102,12 +102,12 @@ export function DdlBarrierDiagram({ picture, sheet }: { picture: Picture; sheet:
         );
       })}
       <Jobs {...props} />
-      {checkpointY !== null && <path d={`M${tide.x - (isWide ? 6 : 0)} ${checkpointY}H${sheet.w}`} />}
+      {checkpointY !== null && <path d={`M${tide.x - (isWide ? 6 : 0)} ${checkpointY}H${area.w}`} />}
       <Gates {...props} />
       {lanes.map((each, index) => (
         <Pile key={index} lane={each} index={index} {...props} />
       ))}
-      {partitions !== null && <PartitionMessages partitions={partitions} box={foot} sheet={sheet} />}
+      {partitions !== null && <PartitionMessages partitions={partitions} box={foot} area={area} />}
       <Captures {...props} />
       {isWide && (
         <>
@@ -171,7 +171,7 @@ function Dots({
   lane: { dots, resolvedMs },
   box,
   layout: { yOf },
-  sheet: { em },
+  area: { em },
 }: Props & { lane: TableLane; box: Rect }) {
   const radius = Math.max(1.6, 0.2 * em);
   return dots.map(([ageMs, handle, isWrong], i) => (
@@ -192,11 +192,11 @@ function Dots({
  * A label that says how many rows of a lane are waiting, were lost or arrived early, or that the lane's replication is paused, failed or
  * idle.
  */
-function Pile({ lane, index, picture, layout, sheet }: Props & { lane: TableLane; index: number }) {
+function Pile({ lane, index, picture, layout, area }: Props & { lane: TableLane; index: number }) {
   const box = layout.lane(index);
   const text = pileWords(lane, index, picture);
   const tone = lane.lost + lane.early > 0 ? 'accent' : 'hollow';
-  return text !== null && <Tag x={box.x + box.w / 2} y={box.y + 0.8 * sheet.em} {...{ text, tone, sheet }} />;
+  return text !== null && <Tag x={box.x + box.w / 2} y={box.y + 0.8 * area.em} {...{ text, tone, area }} />;
 }
 
 function pileWords(
@@ -221,13 +221,13 @@ function Tag({
   y,
   text,
   tone,
-  sheet: { em, hasLabels },
+  area: { em, hasLabels },
 }: {
   x: number;
   y: number;
   text: string;
   tone: 'accent' | 'pale' | 'hollow';
-  sheet: DrawingArea;
+  area: DrawingArea;
 }) {
   const w = boldTextWidth(text, 0.92 * em) + em;
   const box = rect(x - w / 2, y - 0.68 * em, w, 1.36 * em);
@@ -245,10 +245,10 @@ function Tag({
 }
 
 function Jobs(props: Props) {
-  const { picture, layout, sheet } = props;
+  const { picture, layout, area } = props;
   const { resolvedMs, isLocked } = picture.jobs;
   const { jobs: box, tide, cardH, yOf, isWide } = layout;
-  const { em } = sheet;
+  const { em } = area;
   const words = say.pictures.gate;
   const y = yOf(resolvedMs ?? picture.checkpointMs ?? 0);
   const x = box.x + box.w / 2;
@@ -284,7 +284,7 @@ function Jobs(props: Props) {
             y={y + 0.85 * em}
             text={isWide ? words.lockHolds : words.lock}
             tone="accent"
-            sheet={sheet}
+            area={area}
           />
         </>
       )}
@@ -296,9 +296,9 @@ function Jobs(props: Props) {
  * Draws the schema changes as gates, with labels below them. Of overlapping labels the most important is kept; an open gate is labelled
  * only if no other gate in its lanes is.
  */
-function Gates({ picture: { gates, lanes }, layout, sheet }: Props) {
+function Gates({ picture: { gates, lanes }, layout, area }: Props) {
   const { lane, yOf, foot, tide } = layout;
-  const { em } = sheet;
+  const { em } = area;
   const placed = gates.map((gate) => {
     const own = lane(gate.lane);
     const last = lane(lanes.length - 1);
@@ -365,9 +365,9 @@ function Gates({ picture: { gates, lanes }, layout, sheet }: Props) {
         return (
           <Tag
             key={i}
-            x={clamp(box.x + box.w / 2, half, sheet.w - half)}
+            x={clamp(box.x + box.w / 2, half, area.w - half)}
             y={labelY}
-            {...{ text, tone, sheet }}
+            {...{ text, tone, area }}
           />
         );
       })}
@@ -399,7 +399,7 @@ function labelOf({ verb, column, is, runningUs }: DdlBarrier, room: number, em: 
   return choices.find((text) => boldTextWidth(text, 0.92 * em) < room) ?? least;
 }
 
-function Captures({ picture: { captures }, layout: { capture }, sheet: { em } }: Props) {
+function Captures({ picture: { captures }, layout: { capture }, area: { em } }: Props) {
   return captures.map(({ process, health, isOwner }, index) => {
     const box = capture(index);
     const name =

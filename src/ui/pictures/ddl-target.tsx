@@ -27,14 +27,14 @@ export function TableCard({
   table,
   other,
   box,
-  sheet: { em, hasLabels },
+  area: { em, hasLabels },
   showsGaps = false,
   isShort = false,
 }: {
   table: SqlTableRow;
   other: SqlTableRow | null;
   box: Rect;
-  sheet: DrawingArea;
+  area: DrawingArea;
   showsGaps?: boolean;
   isShort?: boolean;
 }) {
@@ -122,11 +122,11 @@ const TONES: Readonly<Record<MessageColumnState, ColourRole>> = {
 export function PartitionMessages({
   partitions: { column, tapes },
   box,
-  sheet: { em, hasLabels },
+  area: { em, hasLabels },
 }: {
   partitions: PartitionsAroundDdl;
   box: Rect;
-  sheet: DrawingArea;
+  area: DrawingArea;
 }) {
   const words = say.pictures.gate;
   const rowH = box.h / Math.max(1, tapes.length);

@@ -26,24 +26,18 @@ export type ColourRole =
   | 'card';
 
 export function SvgFigure({
-  sheet,
+  area,
   name,
   children,
   ...data
-}: { sheet: DrawingArea; name: string; children: ReactNode } & Record<
+}: { area: DrawingArea; name: string; children: ReactNode } & Record<
   `data-${string}`,
   string | number | undefined
 >) {
   return (
-    <figure className="drawing" aria-label={name} data-labels={sheet.hasLabels} {...data}>
+    <figure className="drawing" aria-label={name} data-labels={area.hasLabels} {...data}>
       {/* The key remounts the SVG on a resize, so that its parts do not animate from their old positions. */}
-      <svg
-        key={`${sheet.w} ${sheet.h}`}
-        aria-hidden="true"
-        width={sheet.w}
-        height={sheet.h}
-        fontSize={sheet.em}
-      >
+      <svg key={`${area.w} ${area.h}`} aria-hidden="true" width={area.w} height={area.h} fontSize={area.em}>
         {children}
       </svg>
     </figure>
@@ -64,8 +58,8 @@ export function Box({ x, y, w, h, tone, round = 5 }: Rect & { tone: ColourRole; 
 /** Returns an SVG path of diagonal hatching that ends at the box's edges. */
 function hatch({ x, y, w, h }: Rect): string {
   let path = '';
-  for (let at = 7; at < w + h; at += 9)
-    path += `M${x + Math.max(0, at - h)} ${y + Math.min(at, h)}L${x + Math.min(at, w)} ${y + Math.max(0, at - w)}`;
+  for (let offset = 7; offset < w + h; offset += 9)
+    path += `M${x + Math.max(0, offset - h)} ${y + Math.min(offset, h)}L${x + Math.min(offset, w)} ${y + Math.max(0, offset - w)}`;
   return path;
 }
 

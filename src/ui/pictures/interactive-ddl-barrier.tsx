@@ -14,15 +14,15 @@ import { SizedContainer } from './story-diagram.tsx';
 export function InteractiveDdlBarrierDiagram({ picture, frame }: { picture: Picture; frame: Frame }) {
   return (
     <SizedContainer>
-      {(sheet) => {
-        const { lane, capture } = layoutDdlBarriers(picture, sheet);
+      {(area) => {
+        const { lane, capture } = layoutDdlBarriers(picture, area);
         const mendOf = (index: number) => ({
           ...capture(index),
-          x: capture(index).x + capture(index).w - 5.4 * sheet.em,
+          x: capture(index).x + capture(index).w - 5.4 * area.em,
         });
         return (
           <>
-            <DdlBarrierDiagram picture={picture} sheet={sheet} />
+            <DdlBarrierDiagram picture={picture} area={area} />
             {picture.lanes.map(({ name, upstream }, index) => {
               const { x, y, w, h } = lane(index);
               return (

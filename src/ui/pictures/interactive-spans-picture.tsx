@@ -16,11 +16,11 @@ export function InteractiveSpansPicture({ picture, frame }: { picture: Picture; 
   const words = say.story.stage;
   return (
     <SizedContainer>
-      {(sheet) => {
-        const { lane, cell } = layoutSpans(captures.length, columns.length, sheet);
+      {(area) => {
+        const { lane, cell } = layoutSpans(captures.length, columns.length, area);
         return (
           <>
-            <SpansPicture picture={picture} sheet={sheet} />
+            <SpansPicture picture={picture} area={area} />
             <CaptureClickTargets
               frame={frame}
               boxOf={(row) => ({ ...lane(row), x: -4, w: lane(row).x })}

@@ -56,7 +56,7 @@ export function InteractiveStoryDiagram({
       {lists === 'captures' && <CaptureList frame={frame} />}
       {picture.is === 'histories' ? (
         <SizedContainer>
-          {(sheet) => <CommitHistoriesDiagram picture={picture} sheet={sheet} left={layout.header.x} />}
+          {(area) => <CommitHistoriesDiagram picture={picture} area={area} left={layout.header.x} />}
         </SizedContainer>
       ) : (
         <WithHandles picture={picture} frame={frame} conceals={conceals} />
@@ -88,15 +88,15 @@ function WithHandles({
       if (conceals.includes('captures')) return <StoryDiagram picture={{ ...picture, senders: [] }} />;
       return (
         <SizedContainer>
-          {(sheet) => {
-            const { sender } = layoutSink(picture, sheet);
+          {(area) => {
+            const { sender } = layoutSink(picture, area);
             const mendOf = (index: number) => ({
               ...sender(index),
-              x: sender(index).x + sender(index).w - 5.6 * sheet.em,
+              x: sender(index).x + sender(index).w - 5.6 * area.em,
             });
             return (
               <>
-                <SinkPicture picture={picture} sheet={sheet} />
+                <SinkPicture picture={picture} area={area} />
                 <CaptureClickTargets frame={frame} boxOf={sender} mendOf={mendOf} />
               </>
             );

@@ -18,7 +18,7 @@ export function layoutMaxTsTag(
   x: (ts: Ts) => number,
   y: number,
   rowH: number,
-  { w: sheetW, em }: DrawingArea,
+  { w: areaW, em }: DrawingArea,
 ) {
   if (tag === undefined) return null;
   const words = say.maxTs;
@@ -27,10 +27,10 @@ export function layoutMaxTsTag(
   const origin = `Region ${tag.region}, ${words.from[tag.from]}`;
   // If a clock is behind its max ts, the max-ts tag is in the same row as the clock's dial and reading. In a tall, narrow row, put the tag
   // below them.
-  const isBelow = clockTs < tag.ts && sheetW <= 480 && rowH > 7 * em;
+  const isBelow = clockTs < tag.ts && areaW <= 480 && rowH > 7 * em;
   const left = clockTs < tag.ts && !isBelow ? x(clockTs) + 12 * em : NAMES_EM * em + 3;
   const full = rowH > 2.9 * px ? [name, origin] : [`${name} · ${origin}`];
-  const choices = tag.ts === TS_ZERO ? [[name]] : [...(sheetW > 480 ? [full] : []), [name], [words.tag('')]];
+  const choices = tag.ts === TS_ZERO ? [[name]] : [...(areaW > 480 ? [full] : []), [name], [words.tag('')]];
   const widthOfAll = (all: readonly string[]) =>
     Math.max(...all.map((line) => boldTextWidth(line, px))) + 1.7 * px;
   const lines = choices.find((each) => tag.ts === TS_ZERO || widthOfAll(each) <= x(tag.ts) - left) ?? [''];

@@ -10,17 +10,17 @@ const KEY_PX = 20;
 const ROW_MAX_PX = 92;
 
 /** The stand-alone picture of a Region's Raft log, with a row for each store. */
-export function RaftLogPicture({ picture, sheet }: { picture: Picture; sheet: DrawingArea }) {
-  const { hasLabels } = sheet;
+export function RaftLogPicture({ picture, area }: { picture: Picture; area: DrawingArea }) {
+  const { hasLabels } = area;
   const hidesTerms = useIsSpoilerHidden('terms');
   const hasKey = hasLabels && !hidesTerms;
-  const told = hidesTerms ? ackedWithoutMajority(picture) : undefined;
+  const acked = hidesTerms ? ackedWithoutMajority(picture) : undefined;
   // Log entries have a fixed font size, so a wide picture is scaled up as a whole.
-  const scale = Math.max(1, Math.min(sheet.w / 700, sheet.em / 12));
-  const [w, h] = [sheet.w / scale, sheet.h / scale];
+  const scale = Math.max(1, Math.min(area.w / 700, area.em / 12));
+  const [w, h] = [area.w / scale, area.h / scale];
   const rowH = Math.min(
     ROW_MAX_PX,
-    (h - (hasKey || told ? KEY_PX : 0)) / Math.max(1, picture.rows.length) - 3,
+    (h - (hasKey || acked ? KEY_PX : 0)) / Math.max(1, picture.rows.length) - 3,
   );
   const pad = Math.round(rowH / 8);
   const nameW = hasLabels ? Math.min(140, Math.max(64, w / 4.5)) : 0;
@@ -53,9 +53,9 @@ export function RaftLogPicture({ picture, sheet }: { picture: Picture; sheet: Dr
         </div>
       ))}
       {hasKey && <LogLegend hasUnapplied={picture.rows.some((row) => row.appliedTo !== undefined)} />}
-      {told && (
+      {acked && (
         <figcaption className="log-told">
-          {say.causes.log.toldAt(formatWrite(told), formatTimeToMs(told.at))}
+          {say.causes.log.toldAt(formatWrite(acked), formatTimeToMs(acked.at))}
         </figcaption>
       )}
     </figure>

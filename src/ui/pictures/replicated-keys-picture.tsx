@@ -11,14 +11,14 @@ const SQUARES_MAX = 120;
 /** Draws a square for each upstream key, and beside them the same keys in the downstream cluster: equal, older, missing or extra. */
 export function ReplicatedKeysPicture({
   picture: { keys, counter },
-  sheet,
+  area,
 }: {
   picture: PictureDataOfKind<'copies'>;
-  sheet: DrawingArea;
+  area: DrawingArea;
 }) {
-  const { w, h, hasLabels } = sheet;
+  const { w, h, hasLabels } = area;
   // This picture has only two lines of text, so the font can be larger than in other pictures of this height.
-  const em = Math.max(sheet.em, Math.min(w / 70, h / 12));
+  const em = Math.max(area.em, Math.min(w / 70, h / 12));
   const words = say.pictures.copies;
   const { keys: all = 0, equal = 0, stale = 0, missing = 0, extra = 0 } = keys ?? {};
   const each = Math.ceil((all + extra) / SQUARES_MAX) || 1;
@@ -55,7 +55,7 @@ export function ReplicatedKeysPicture({
   const step = Math.min(sideW / columns, (bottom - top) / Math.ceil(most / columns));
   return (
     <SvgFigure
-      sheet={{ ...sheet, em }}
+      area={{ ...area, em }}
       name={sides.map(({ name, figure }) => (figure === null ? name : `${name}: ${figure}`)).join('; ')}
     >
       {sides.map(({ part, name, figure, tones }, side) => {

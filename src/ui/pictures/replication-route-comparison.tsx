@@ -42,8 +42,8 @@ export function ReplicationRouteComparison({
   const against = other?.usdPerMonth ?? null;
   const own = (
     <SizedContainer key="own">
-      {(sheet) => {
-        const boxes = layoutReplicationRoutes(picture, sheet).stores;
+      {(area) => {
+        const boxes = layoutReplicationRoutes(picture, area).stores;
         const box = boxes.get(leader?.id ?? 0);
         const destinations = stores.flatMap(({ id, role, health }) => {
           const to = boxes.get(id);
@@ -55,7 +55,7 @@ export function ReplicationRouteComparison({
         return (
           <>
             <ReplicationRouteDiagram
-              {...{ picture, sheet, against }}
+              {...{ picture, area, against }}
               title={isPhone && against !== null ? words.against(title, usd(against)) : title}
             />
             {box !== undefined && <DragHandle {...{ box, destinations }} name={words.move} />}
@@ -66,13 +66,13 @@ export function ReplicationRouteComparison({
   );
   const beside = !isPhone && (
     <SizedContainer key="other">
-      {(sheet) =>
+      {(area) =>
         other === null ? (
           <p className="tool-empty chart-voice absolute inset-0 content-center">{say.waiting.twin}</p>
         ) : (
           <ReplicationRouteDiagram
             picture={other}
-            sheet={sheet}
+            area={area}
             title={otherTitle}
             against={picture.usdPerMonth}
           />
@@ -99,15 +99,13 @@ export function LessonReplicationRoutes({
   if (ribbons === 'zones' || ribbons === 'messages')
     return (
       <SizedContainer>
-        {(sheet) => (
-          <ReplicationRouteDetails picture={picture} frame={frame} sheet={sheet} detail={ribbons} />
-        )}
+        {(area) => <ReplicationRouteDetails picture={picture} frame={frame} area={area} detail={ribbons} />}
       </SizedContainer>
     );
   const half = (drawn: Picture | undefined, title: string) => (
     <SizedContainer>
-      {(sheet) =>
-        drawn && <ReplicationRouteDiagram picture={drawn} sheet={sheet} title={title} hasBill={false} />
+      {(area) =>
+        drawn && <ReplicationRouteDiagram picture={drawn} area={area} title={title} hasBill={false} />
       }
     </SizedContainer>
   );

@@ -10,14 +10,14 @@ import { layoutReplicationRoutes, ReplicationRouteDiagram } from './replication-
 interface Props {
   readonly picture: Picture;
   readonly frame: Frame;
-  readonly sheet: DrawingArea;
+  readonly area: DrawingArea;
   readonly detail: 'zones' | 'messages';
 }
 
 /** The lines of an explanatory card, and the point in the picture that the card refers to. */
 interface Note {
   readonly lines: readonly string[];
-  readonly at: Point;
+  readonly point: Point;
   readonly isMessage: boolean;
 }
 
@@ -28,43 +28,43 @@ const CARD_ROOM_EM = 8.4;
  * The picture of log replication between zones, with one card: the leader's table of zones, or what passes through the agent of the first
  * other zone.
  */
-export function ReplicationRouteDetails({ picture: measured, frame, sheet, detail }: Props) {
+export function ReplicationRouteDetails({ picture: measured, frame, area, detail }: Props) {
   const relaying = frame.replication?.relaying;
   const picture = relaying === undefined ? measured : withPresentWork(measured, relaying);
-  const { w, h } = sheet;
-  const isNarrow = w < 46 * sheet.em;
+  const { w, h } = area;
+  const isNarrow = w < 46 * area.em;
   const headEm = isNarrow ? CARD_ROOM_EM : 0.4;
-  const { stores, areas } = layoutReplicationRoutes(picture, sheet, headEm);
+  const { stores, areas } = layoutReplicationRoutes(picture, area, headEm);
   const boxOf = (store = 0) => stores.get(store) ?? rect(0, 0, 0, 0);
   const note =
     relaying &&
     (detail === 'zones' ? zonesNote(relaying, picture, boxOf) : agentNote(relaying, picture, boxOf));
   const size = isNarrow ? 1.2 : 1;
-  const em = size * sheet.em;
+  const em = size * area.em;
   const lines = note?.lines ?? [];
   const cardW = Math.max(0, ...lines.map((line) => boldTextWidth(line, em))) + 1.6 * em;
   const cardH = (0.8 + 1.35 * lines.length) * em;
   // Keep the envelope that represents a message clear of the zone's name at the right edge.
-  const envelopeMaxX = w - 3.6 * sheet.em - em;
+  const envelopeMaxX = w - 3.6 * area.em - em;
   const corners = {
     zones: { x: (areas[0]?.w ?? 0) + 2 * em, y: h - 3 * em - cardH },
     messages: { x: (areas[1]?.x ?? w) - cardW - em, y: 3.9 * em },
   };
   const { x, y } = isNarrow
-    ? { x: clamp((note?.at.x ?? 0) - cardW / 2, 2, w - cardW - 2), y: 2 }
+    ? { x: clamp((note?.point.x ?? 0) - cardW / 2, 2, w - cardW - 2), y: 2 }
     : corners[detail];
   return (
-    <ReplicationRouteDiagram picture={picture} sheet={sheet} headEm={headEm} hasBill={false}>
+    <ReplicationRouteDiagram picture={picture} area={area} headEm={headEm} hasBill={false}>
       {note && (
         <>
           {!isNarrow && (
             <path
-              d={`M${x + cardW / 2} ${y + cardH / 2}L${note.at.x} ${note.at.y}`}
+              d={`M${x + cardW / 2} ${y + cardH / 2}L${note.point.x} ${note.point.y}`}
               data-tone="ink"
               data-dashed=""
             />
           )}
-          {note.isMessage && <Envelope x={Math.min(note.at.x, envelopeMaxX)} y={note.at.y} em={em} />}
+          {note.isMessage && <Envelope x={Math.min(note.point.x, envelopeMaxX)} y={note.point.y} em={em} />}
           <g data-parts="relay:card">
             <Box x={x} y={y} w={cardW} h={cardH} tone="card" round={8} />
             {lines.map((line, i) => (
@@ -125,7 +125,7 @@ function zonesNote({ zones }: FollowerRelayRow, picture: Picture, boxOf: BoxOf):
     const agent = all.find(({ id, role }) => role === 'relay' && stores.includes(id))?.id ?? null;
     return words.zoneRow(known === undefined ? zone : zoneName(known), stores, agent);
   });
-  return { lines: [words.table, ...rows], at: { x: x + w, y: y + 0.95 * h }, isMessage: false };
+  return { lines: [words.table, ...rows], point: { x: x + w, y: y + 0.95 * h }, isMessage: false };
 }
 
 /**
@@ -144,7 +144,7 @@ function agentNote(
     const { x, y, h } = boxOf(read.store);
     return {
       lines: [words.reads(read.store), words.entries(read.first, read.last)],
-      at: { x, y: y + h },
+      point: { x, y: y + h },
       isMessage: false,
     };
   }
@@ -166,7 +166,7 @@ function agentNote(
     : ['MsgAppend', carried, words.fromLog(message.from)];
   return {
     lines,
-    at: isBroadcast ? { x: x - 0.4 * w, y: y + h / 2 } : { x: x + 0.44 * w, y: y - 0.5 * h },
+    point: isBroadcast ? { x: x - 0.4 * w, y: y + h / 2 } : { x: x + 0.44 * w, y: y - 0.5 * h },
     isMessage: true,
   };
 }

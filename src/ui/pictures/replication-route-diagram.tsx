@@ -56,7 +56,7 @@ const RANKS: readonly ReplicationRouteStore['role'][] = ['leader', 'relay', 'fol
 
 interface Props {
   readonly picture: Picture;
-  readonly sheet: DrawingArea;
+  readonly area: DrawingArea;
   readonly title?: string;
   readonly against?: number | null;
   /** The space above the zones, in em. */
@@ -71,7 +71,7 @@ interface Props {
  */
 export function ReplicationRouteDiagram({
   picture,
-  sheet,
+  area: drawingArea,
   title,
   against,
   headEm,
@@ -79,9 +79,9 @@ export function ReplicationRouteDiagram({
   children,
 }: Props) {
   const { zones, copies, usdPerMonth } = picture;
-  const { w, h, em } = sheet;
+  const { w, h, em } = drawingArea;
   const words = say.pictures.relay;
-  const { areas, stores } = layoutReplicationRoutes(picture, sheet, headEm);
+  const { areas, stores } = layoutReplicationRoutes(picture, drawingArea, headEm);
   const all = zones.flatMap((zone) => zone.stores);
   const isAgent = (store: number) => all.some(({ id, role }) => id === store && role === 'relay');
   const paid = copies.filter(({ isPaid }) => isPaid);
@@ -103,7 +103,7 @@ export function ReplicationRouteDiagram({
   });
   return (
     <SvgFigure
-      sheet={sheet}
+      area={drawingArea}
       name={usdPerMonth === null ? (title ?? '') : words.name(paid.length, usd(usdPerMonth))}
     >
       <Text x={0} y={0.7 * em} tone="ink" size={1.1} isBold>
@@ -145,7 +145,7 @@ export function ReplicationRouteDiagram({
       {hasBill && usdPerMonth !== null && (
         <Text x={0} y={h - 1.2 * em} tone="accent" size={2.2} parts="relay:bill" isBold isKept>
           ${usd(usdPerMonth)}
-          {sheet.hasLabels && (
+          {drawingArea.hasLabels && (
             <tspan fontSize="0.45em" fontWeight={500}>
               {terms}
             </tspan>

@@ -23,17 +23,11 @@ const CELLS: Readonly<Record<Exclude<ReplicaCellState, 'none'>, ColourRole>> = {
 };
 
 /** A simplified drawing of the cluster, with a row for each store and a column for each Region. */
-export function SimplifiedClusterPicture({
-  picture,
-  sheet,
-}: {
-  picture: ClusterPicture;
-  sheet: DrawingArea;
-}) {
-  const height = Math.min(sheet.h, picture.stores.length * 6 * sheet.em);
+export function SimplifiedClusterPicture({ picture, area }: { picture: ClusterPicture; area: DrawingArea }) {
+  const height = Math.min(area.h, picture.stores.length * 6 * area.em);
   return (
-    <SvgFigure sheet={sheet} name={say.pictures.cluster}>
-      <Stores picture={picture} box={columnsBox(sheet, (sheet.h - height) / 2, height)} />
+    <SvgFigure area={area} name={say.pictures.cluster}>
+      <Stores picture={picture} box={columnsBox(area, (area.h - height) / 2, height)} />
     </SvgFigure>
   );
 }
@@ -96,22 +90,22 @@ function Stores({ picture: { stores }, box }: { picture: ClusterPicture; box: Re
  */
 export function SimplifiedResolvedTsPicture({
   picture,
-  sheet,
+  area,
 }: {
   picture: ResolvedTsPicture;
-  sheet: DrawingArea;
+  area: DrawingArea;
 }) {
   const { columns, checkpointAgeMs } = picture;
-  const { h, em } = sheet;
+  const { h, em } = area;
   const words = say.story.stage;
-  const tide = columnsBox(sheet, h * 0.42, h * 0.58);
+  const tide = columnsBox(area, h * 0.42, h * 0.58);
   const rangeMs =
     Math.max(1_200, checkpointAgeMs ?? 0, ...columns.flatMap(({ ageMs }) => ageMs ?? [])) * 1.25;
   const y = (ageMs: number) => tide.y + (ageMs / rangeMs) * tide.h;
   const step = tide.w / columns.length;
   return (
-    <SvgFigure sheet={sheet} name={words.resolvedTs}>
-      <Stores picture={picture} box={columnsBox(sheet, 0, h * 0.4)} />
+    <SvgFigure area={area} name={words.resolvedTs}>
+      <Stores picture={picture} box={columnsBox(area, 0, h * 0.4)} />
       <Text x={0} y={tide.y + em} tone="water">
         {words.resolvedTs}
       </Text>
@@ -145,7 +139,7 @@ export function SimplifiedResolvedTsPicture({
                 tone={isStuck ? 'accent' : 'quiet'}
                 isBold={isStuck}
                 isKept={isStuck}
-                size={sheet.hasLabels ? 1 : 1.5}
+                size={area.hasLabels ? 1 : 1.5}
               >
                 {formatAge(ageMs)}
               </Text>
@@ -173,12 +167,12 @@ export function SimplifiedResolvedTsPicture({
 /** A bar for the age of each materialized view, and a group of bars for each streaming cluster. */
 export function SimplifiedViewAgeBars({
   picture: { clusters },
-  sheet,
+  area,
 }: {
   picture: MaterializedViewsPicture;
-  sheet: DrawingArea;
+  area: DrawingArea;
 }) {
-  const { w, h, em, hasLabels } = sheet;
+  const { w, h, em, hasLabels } = area;
   const mostUs = Math.max(
     4_000_000,
     ...clusters.flatMap(({ views }) => views.map(({ ageUs }) => ageUs ?? 0)),
@@ -186,7 +180,7 @@ export function SimplifiedViewAgeBars({
   const columnW = (w + em) / clusters.length;
   const nameW = hasLabels && clusters.length === 1 ? 7 * em : 0;
   return (
-    <SvgFigure sheet={sheet} name={say.pictures.views}>
+    <SvgFigure area={area} name={say.pictures.views}>
       {clusters.flatMap(({ id, views }, column) =>
         views.map(({ name, ageUs, isLate }, row) => {
           const rowH = h / views.length;

@@ -37,13 +37,13 @@ export function layoutSink({ senders, targets }: Picture, { w, em, hasLabels }: 
 }
 
 /** Shows what has arrived in a queue, a bucket or a database, oldest on the left. Duplicates are magenta. */
-export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: DrawingArea }) {
+export function SinkPicture({ picture, area }: { picture: Picture; area: DrawingArea }) {
   const { senders, targets } = picture;
-  const { h, em, hasLabels, w } = sheet;
+  const { h, em, hasLabels, w } = area;
   const words = say.pictures.sink;
   const [only] = targets.length === 1 ? targets : [];
   const balances = only?.balances ?? null;
-  const { isWide, left, right, sender: senderBox } = layoutSink(picture, sheet);
+  const { isWide, left, right, sender: senderBox } = layoutSink(picture, area);
   const top = senders.length === 0 ? 0 : 2.7 * em;
   const bottom = h - (hasLabels ? 1.6 : 0) * em;
   const tapes = targets.flatMap((target) => target.tapes.map((tape) => ({ target, tape })));
@@ -56,9 +56,9 @@ export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Drawi
       ? (tapes[0]?.tape.before.findLast(({ key }) => key !== '')?.key ?? null)
       : null;
   return (
-    <SvgFigure sheet={sheet} name={words.name(repeated)}>
+    <SvgFigure area={area} name={words.name(repeated)}>
       {senders.map((sender, index) => (
-        <Sender key={sender.process} {...{ sender, sheet }} box={senderBox(index)} />
+        <Sender key={sender.process} {...{ sender, area }} box={senderBox(index)} />
       ))}
       {tapes.map(({ target, tape }, index) => {
         const y = top + index * rowH;
@@ -75,7 +75,7 @@ export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Drawi
                 {roleOrHealthText(target.health, words.rows(formatCount(tape.rows)))}
               </Text>
             )}
-            <TapeRow {...{ target, tape, box, sheet, followed }} rise={Math.min(0.8 * em, rowH * 0.12)} />
+            <TapeRow {...{ target, tape, box, area, followed }} rise={Math.min(0.8 * em, rowH * 0.12)} />
             {only === undefined && (
               <g data-parts={`sink:lags lag:${target.process}`}>
                 <Lag target={target} x={right + 0.6 * em} y={middle} room={w - right - 0.6 * em} em={em} />
@@ -86,7 +86,7 @@ export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Drawi
       })}
       {balances !== null && (
         <Balances
-          {...{ balances, sheet }}
+          {...{ balances, area }}
           box={rect(left, top + tapesH + em, right - left, bottom - top - tapesH - em)}
         />
       )}
@@ -95,7 +95,7 @@ export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Drawi
           <Figure
             x={(right + w) / 2 + 0.3 * em}
             y={top + (balances === null ? rowH * tapes.length : tapesH) * 0.5}
-            sheet={sheet}
+            area={area}
             {...(only.backwards > 0
               ? { figure: only.backwards, words: words.outOfOrder }
               : { figure: repeated, words: words.twice })}
@@ -111,15 +111,7 @@ export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Drawi
   );
 }
 
-function Sender({
-  sender,
-  box,
-  sheet,
-}: {
-  sender: Picture['senders'][number];
-  box: Rect;
-  sheet: DrawingArea;
-}) {
+function Sender({ sender, box, area }: { sender: Picture['senders'][number]; box: Rect; area: DrawingArea }) {
   const { process, health, sends, waiting } = sender;
   const words = say.pictures.sink;
   const state = roleOrHealthText(health, waiting > 0 ? words.waiting(formatCount(waiting)) : '');
@@ -129,8 +121,8 @@ function Sender({
       {sends && waiting > BACKLOG_HIGH && (
         <Box {...box} w={box.w * Math.min(1, waiting / BACKLOG_FULL)} tone="accent" />
       )}
-      <Text x={box.x + 0.6 * sheet.em} y={box.y + box.h / 2} tone={sends ? 'on' : 'ink'} isBold>
-        {box.w > 13 * sheet.em || state === '' ? processTitle(process) : process.slice(-1).toUpperCase()}
+      <Text x={box.x + 0.6 * area.em} y={box.y + box.h / 2} tone={sends ? 'on' : 'ink'} isBold>
+        {box.w > 13 * area.em || state === '' ? processTitle(process) : process.slice(-1).toUpperCase()}
         {state !== '' && ` · ${state}`}
       </Text>
     </>
@@ -141,12 +133,12 @@ interface TapeProps {
   readonly target: SinkTarget;
   readonly tape: SinkOutputSequence;
   readonly box: Rect;
-  readonly sheet: DrawingArea;
+  readonly area: DrawingArea;
   readonly followed: string | null;
   readonly rise: number;
 }
 
-function TapeRow({ target, tape, box, sheet: { em }, followed, rise }: TapeProps) {
+function TapeRow({ target, tape, box, area: { em }, followed, rise }: TapeProps) {
   const isFiles = target.kind === 'object-store';
   const pad = Math.min(0.35 * em, box.h * 0.14);
   const step = isFiles ? Math.max(1.8 * em, box.h * 0.72) : Math.min(1.75 * em, box.h * 0.8);
@@ -253,25 +245,22 @@ function TileMark({
 function Balances({
   balances: { each, sum, expected },
   box,
-  sheet,
+  area,
 }: {
   balances: NonNullable<SinkTarget['balances']>;
   box: Rect;
-  sheet: DrawingArea;
+  area: DrawingArea;
 }) {
   const step = box.w / each.length;
   const most = Math.max(1, ...each);
-  const x = (box.x + box.w + sheet.w) / 2 + 0.3 * sheet.em;
+  const x = (box.x + box.w + area.w) / 2 + 0.3 * area.em;
   const y = box.y + box.h / 2;
-  const size = Math.min(
-    1.8,
-    (2 * (sheet.w - x) - 0.4 * sheet.em) / boldTextWidth(formatCount(sum), sheet.em),
-  );
+  const size = Math.min(1.8, (2 * (area.w - x) - 0.4 * area.em) / boldTextWidth(formatCount(sum), area.em));
   const tone = sum === expected ? 'ink' : 'accent';
   return (
     <>
       <Text x={0} y={y} tone="ink" isBold>
-        {box.x > 5 * sheet.em && say.pictures.sink.accounts}
+        {box.x > 5 * area.em && say.pictures.sink.accounts}
       </Text>
       {each.map((balance, index) => {
         const height = (Math.max(0, balance) / most) * box.h;
@@ -284,19 +273,10 @@ function Balances({
           />
         );
       })}
-      <Text
-        parts="sink:sum"
-        x={x}
-        y={y - 0.5 * sheet.em}
-        align="middle"
-        size={size}
-        tone={tone}
-        isBold
-        isKept
-      >
+      <Text parts="sink:sum" x={x} y={y - 0.5 * area.em} align="middle" size={size} tone={tone} isBold isKept>
         {formatCount(sum)}
       </Text>
-      <Text parts="sink:sum" x={x} y={y + 1.1 * sheet.em} align="middle" tone={tone}>
+      <Text parts="sink:sum" x={x} y={y + 1.1 * area.em} align="middle" tone={tone}>
         {sum === expected
           ? say.pictures.sink.sum
           : say.pictures.sink.offBy(formatCount(Math.abs(sum - expected)))}
@@ -310,13 +290,13 @@ function Figure({
   y,
   figure,
   words,
-  sheet: { em },
+  area: { em },
 }: {
   x: number;
   y: number;
   figure: number;
   words: string;
-  sheet: DrawingArea;
+  area: DrawingArea;
 }) {
   const tone = figure > 0 ? 'accent' : 'quiet';
   return (

@@ -37,14 +37,14 @@ export function CaptureSorterPicture({
     outcome.delivery.every((each) => isCompleteToCheckpoint(outcome, each));
   return (
     <SizedContainer>
-      {(sheet) => {
-        const layout = layoutSorter(view, sheet, axis, stage.header, !conceals.includes('timestamps'));
+      {(area) => {
+        const layout = layoutSorter(view, area, axis, stage.header, !conceals.includes('timestamps'));
         const { em, left, axisW, markY, floorY, newer } = layout;
         const props = { view, layout };
         return (
           <>
             <SvgFigure
-              sheet={{ ...sheet, em }}
+              area={{ ...area, em }}
               name={say.sorter.described(view.depth, shortTs(view.watermark))}
               data-picture="sorter"
               data-watermark={view.watermark}
@@ -324,21 +324,21 @@ function Sent({
     <g data-parts="sorter:sent" data-edge={rows.some(({ text }) => text === null) ? 'accent' : undefined}>
       <Box {...box} tone="card" />
       {rows.map(({ key, text }, i) => {
-        const at = isNarrow
+        const point = isNarrow
           ? { x: box.x + 0.7 * em, y: (i - (rows.length - 1) / 2) * 1.4 * em }
           : { x: box.x + 0.7 * em + (i * box.w) / 2, y: 0 };
         if (i > 0 && all > rows.length)
           return (
-            <Text key={key} {...at}>
+            <Text key={key} {...point}>
               {say.sorter.more(all - 1)}
             </Text>
           );
         return text === null ? (
-          <Text key={key} {...at} tone="accent" isBold>
+          <Text key={key} {...point} tone="accent" isBold>
             {say.sorter.missing(rowName(key))}
           </Text>
         ) : (
-          <SqlText key={key} {...at} {...{ w, px }} text={valueWithoutPadding(text)} />
+          <SqlText key={key} {...point} {...{ w, px }} text={valueWithoutPadding(text)} />
         );
       })}
     </g>

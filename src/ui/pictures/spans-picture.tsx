@@ -15,14 +15,14 @@ import { roleOrHealthText } from './status.ts';
 const SQUARES_MAX = 5;
 
 /** A lane for each capture and a column for each span. Several running captures that can write in one column are framed. */
-export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: DrawingArea }) {
+export function SpansPicture({ picture, area }: { picture: Picture; area: DrawingArea }) {
   const { captures, columns } = picture;
-  const { em } = sheet;
+  const { em } = area;
   const words = say.pictures.spans;
-  const layout = layoutSpans(captures.length, columns.length, sheet);
+  const layout = layoutSpans(captures.length, columns.length, area);
   const { lane, target } = layout;
   return (
-    <SvgFigure sheet={sheet} name={words.name}>
+    <SvgFigure area={area} name={words.name}>
       {captures.map(({ process, health, isOwner, isDrained, rowsPerS }, row) => {
         const box = lane(row);
         const whyIdle = isDrained === true ? words.drained : words.idle;

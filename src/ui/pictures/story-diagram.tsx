@@ -27,7 +27,7 @@ import './subject.css';
  * screen, and as a thumbnail.
  */
 export function StoryDiagram({ picture, hasLabels = true }: { picture: PictureData; hasLabels?: boolean }) {
-  return <SizedContainer hasLabels={hasLabels}>{(sheet) => drawn(picture, sheet)}</SizedContainer>;
+  return <SizedContainer hasLabels={hasLabels}>{(area) => drawn(picture, area)}</SizedContainer>;
 }
 
 export function SizedContainer({
@@ -35,7 +35,7 @@ export function SizedContainer({
   children,
 }: {
   hasLabels?: boolean;
-  children: (sheet: DrawingArea) => ReactNode;
+  children: (area: DrawingArea) => ReactNode;
 }) {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
@@ -46,33 +46,33 @@ export function SizedContainer({
   );
 }
 
-function drawn(picture: PictureData, sheet: DrawingArea): ReactNode {
+function drawn(picture: PictureData, area: DrawingArea): ReactNode {
   switch (picture.is) {
     case 'accounts':
       return <AccountsPicture picture={picture} />;
     case 'log':
-      return <RaftLogPicture picture={picture} sheet={sheet} />;
+      return <RaftLogPicture picture={picture} area={area} />;
     case 'clocks':
-      return <ClocksPicture picture={picture} sheet={sheet} />;
+      return <ClocksPicture picture={picture} area={area} />;
     case 'sink':
-      return <SinkPicture picture={picture} sheet={sheet} />;
+      return <SinkPicture picture={picture} area={area} />;
     case 'gate':
-      return <DdlBarrierDiagram picture={picture} sheet={sheet} />;
+      return <DdlBarrierDiagram picture={picture} area={area} />;
     case 'spans':
-      return <SpansPicture picture={picture} sheet={sheet} />;
+      return <SpansPicture picture={picture} area={area} />;
     case 'relay':
-      return <ReplicationRouteDiagram picture={picture} sheet={sheet} />;
+      return <ReplicationRouteDiagram picture={picture} area={area} />;
     case 'alerts':
-      return <AlertsPicture gauges={picture.gauges} sheet={sheet} />;
+      return <AlertsPicture gauges={picture.gauges} area={area} />;
     case 'copies':
-      return <ReplicatedKeysPicture picture={picture} sheet={sheet} />;
+      return <ReplicatedKeysPicture picture={picture} area={area} />;
     case 'histories':
-      return <CommitHistoriesDiagram picture={picture} sheet={sheet} />;
+      return <CommitHistoriesDiagram picture={picture} area={area} />;
     case 'cluster':
-      return <SimplifiedClusterPicture picture={picture} sheet={sheet} />;
+      return <SimplifiedClusterPicture picture={picture} area={area} />;
     case 'tide':
-      return <SimplifiedResolvedTsPicture picture={picture} sheet={sheet} />;
+      return <SimplifiedResolvedTsPicture picture={picture} area={area} />;
     case 'views':
-      return <SimplifiedViewAgeBars picture={picture} sheet={sheet} />;
+      return <SimplifiedViewAgeBars picture={picture} area={area} />;
   }
 }

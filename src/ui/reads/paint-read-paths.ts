@@ -179,15 +179,15 @@ class WayPainter {
     ctx.fill();
     const drift = state.reducedMotion ? 0 : (now / 25_000 / (state.scenario?.rate ?? 1)) % 12;
     if (width >= 6) for (let px = drift; px < neck; px += 12) drawDot(context, along(px), 1.4, colours.panel);
-    const lettering = { colour: colours.accent, weight: 600, size: 12.5 };
+    const textStyle = { colour: colours.accent, weight: 600, size: 12.5 };
     const x = this.pillX + 0.5 * width + 5;
     const size = bytes(read.bytes);
     if (
       isPaid &&
       read.bytes >= LARGE_BYTES &&
-      x + penTextWidth(context, size, lettering) < placed.slot.x + placed.slot.w + 14
+      x + penTextWidth(context, size, textStyle) < placed.slot.x + placed.slot.w + 14
     )
-      drawText(context, size, x, placed.wordsY - 4, lettering);
+      drawText(context, size, x, placed.wordsY - 4, textStyle);
   }
 
   /** Writes a label left of one of a read's arrows, shortened or omitted to fit the read client's share of the axis. */
@@ -195,20 +195,20 @@ class WayPainter {
     words: string,
     track: number,
     colour: string,
-    at = { x: this.pillX, y: this.placed.wordsY },
+    point = { x: this.pillX, y: this.placed.wordsY },
   ): void {
     const { context, placed } = this;
-    const lettering = { colour, weight: 600, size: 12.5, align: 'right' } as const;
-    const x = at.x - track * this.pitch - 8;
+    const textStyle = { colour, weight: 600, size: 12.5, align: 'right' } as const;
+    const x = point.x - track * this.pitch - 8;
     const room = x - placed.slot.x;
-    const isWhole = penTextWidth(context, words, lettering) <= room;
+    const isWhole = penTextWidth(context, words, textStyle) <= room;
     if (isWhole || room > 100)
       drawText(
         context,
-        isWhole ? words : truncateToWidth(context, words, room, lettering),
+        isWhole ? words : truncateToWidth(context, words, room, textStyle),
         x,
-        at.y,
-        lettering,
+        point.y,
+        textStyle,
       );
   }
 }
@@ -223,15 +223,15 @@ function arrow(context: PaintContext, from: Point, to: Point, style: Stroke): vo
   stroke(context, [barb(0.5), to, barb(-0.5)], { colour: style.colour, width: 1.4 });
 }
 
-function cross(context: PaintContext, at: Point): void {
+function cross(context: PaintContext, point: Point): void {
   const { bad: colour, panel } = context.colours;
-  drawDot(context, at, 8, panel, colour);
+  drawDot(context, point, 8, panel, colour);
   for (const side of [-3.5, 3.5])
     stroke(
       context,
       [
-        { x: at.x - 3.5, y: at.y - side },
-        { x: at.x + 3.5, y: at.y + side },
+        { x: point.x - 3.5, y: point.y - side },
+        { x: point.x + 3.5, y: point.y + side },
       ],
       { colour, width: 2 },
     );

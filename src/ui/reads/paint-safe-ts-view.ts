@@ -50,24 +50,24 @@ export function paintSafeTsView(context: PaintContext, depthUs: number, ease: Ea
   const reader = readClientOfSafeTsView(readClientsAt(frame, state.journal, now), state.reader);
   if (box === null || reader === undefined) return;
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
-  const waters = safeTsColumns(frame, axis.columns, reader.az).map((water): Levels => {
+  const columns = safeTsColumns(frame, axis.columns, reader.az).map((column): Levels => {
     const surface = (name: string, ts: Ts) =>
       ts === TS_ZERO
         ? null
-        : yOf(ease(`${name} ${water.column.regions[0]}`, timestampAgeUs(ts, context), 70));
-    const safeY = surface('safe', water.replica?.ts ?? TS_ZERO);
-    return { ...water, resolvedY: surface('resolved', water.resolvedTs), safeY };
+        : yOf(ease(`${name} ${column.column.regions[0]}`, timestampAgeUs(ts, context), 70));
+    const safeY = surface('safe', column.replica?.ts ?? TS_ZERO);
+    return { ...column, resolvedY: surface('resolved', column.resolvedTs), safeY };
   });
   horizontalLine(context, box.x, box.x + box.w, box.y, { colour: colours.line });
-  for (const water of waters) paintColumn(context, box, water);
-  paintUnvouched(context, waters, yOf);
+  for (const column of columns) paintColumn(context, box, column);
+  paintUnvouched(context, columns, yOf);
   if (reader.gcSafePoint !== TS_ZERO)
     paintCollected(context, box, yOf(timestampAgeUs(reader.gcSafePoint, context)));
-  const stuck = waters
-    .flatMap((water) => {
+  const stuck = columns
+    .flatMap((column) => {
       const hold =
-        water.replica && !water.column.isBin ? lineToCauseOfStuckSafeTs(frame, water.replica) : null;
-      return hold === null || water.safeY === null ? [] : [{ ...water, hold, y: water.safeY }];
+        column.replica && !column.column.isBin ? lineToCauseOfStuckSafeTs(frame, column.replica) : null;
+      return hold === null || column.safeY === null ? [] : [{ ...column, hold, y: column.safeY }];
     })
     .sort((a, b) => (a.replica?.ts ?? 0) - (b.replica?.ts ?? 0));
   // Draw only one line for each cause.
@@ -78,8 +78,8 @@ export function paintSafeTsView(context: PaintContext, depthUs: number, ease: Ea
   for (const start of causes.slice(0, CAUSE_LINES_MAX))
     paintLineToRootCause(context, box, [start], start.hold, tags);
   const askedUs = requestedStalenessUs(reader);
-  if (askedUs !== null) paintStaleReads(context, box, reader, waters, yOf(askedUs), askedUs);
-  paintNames(context, box, reader, waters, askedUs === null ? null : yOf(askedUs));
+  if (askedUs !== null) paintStaleReads(context, box, reader, columns, yOf(askedUs), askedUs);
+  paintNames(context, box, reader, columns, askedUs === null ? null : yOf(askedUs));
 }
 
 function paintColumn(
@@ -116,23 +116,27 @@ function paintCollected(context: PaintContext, box: Rect, y: number): void {
   withOpacity(context, 0.8, () => ctx.fillRect(floor.x, floor.y, floor.w, floor.h));
   drawHatching(ctx, floor, 0, colours.hatch);
   horizontalLine(context, box.x, box.x + box.w, y, { colour: colours.ink2, width: 1.3 });
-  const lettering = { colour: colours.ink2, weight: 600, align: 'right', halo: colours.paper } as const;
-  if (floor.h >= 20) drawText(context, say.reads.tide.collected, box.x + box.w - 24, y + 11, lettering);
+  const textStyle = { colour: colours.ink2, weight: 600, align: 'right', halo: colours.paper } as const;
+  if (floor.h >= 20) drawText(context, say.reads.tide.collected, box.x + box.w - 24, y + 11, textStyle);
 }
 
 /** Paints a dot for each acknowledged write in the journal that a stuck safe ts does not cover, unless the dot would touch the safe ts line. */
-function paintUnvouched(context: PaintContext, waters: readonly Levels[], yOf: (us: number) => number): void {
+function paintUnvouched(
+  context: PaintContext,
+  columns: readonly Levels[],
+  yOf: (us: number) => number,
+): void {
   const { state, axis, colours, unit } = context;
   for (const each of state.journal?.writes ?? []) {
     const x = xOfWrite(each, axis);
-    const water = waters.findLast(({ column }) => column.x <= x);
-    if (each.outcome !== 'acked' || !water?.replica?.cause || each.ts <= water.replica.ts) continue;
-    const { column, safeY } = water;
+    const tsColumn = columns.findLast(({ column }) => column.x <= x);
+    if (each.outcome !== 'acked' || !tsColumn?.replica?.cause || each.ts <= tsColumn.replica.ts) continue;
+    const { column, safeY } = tsColumn;
     const y = yOf(timestampAgeUs(each.ts, context));
     if (safeY === null || y > safeY - 3) continue;
     const inset = Math.min(column.w / 2, 6);
-    const at = { x: clamp(x, column.x + inset, column.x + column.w - inset), y };
-    drawDot(context, at, Math.max(1.8, 2.4 * unit), null, colours.deep);
+    const point = { x: clamp(x, column.x + inset, column.x + column.w - inset), y };
+    drawDot(context, point, Math.max(1.8, 2.4 * unit), null, colours.deep);
   }
 }
 
@@ -144,7 +148,7 @@ function paintStaleReads(
   context: PaintContext,
   box: Rect,
   reader: ShownReadClient,
-  waters: readonly Levels[],
+  columns: readonly Levels[],
   y: number,
   askedUs: number,
 ): void {
@@ -154,25 +158,25 @@ function paintStaleReads(
   horizontalLine(context, box.x, box.x + box.w, y, { colour, width: 2, dashes: [7, 5] });
   const reads = reader.recent.filter((read) => read.isOfPast && hasReadJustEnded(read, context.now));
   for (const read of reads) {
-    const at = { x: clamp(xOfWrite(read, axis) + 8, box.x + 6, box.x + box.w - 6), y };
-    if (read.trouble !== null) drawDot(context, at, 4, colours.bad, colours.panel);
-    else if (read.way === 'stale') drawDot(context, at, 4, colour, colours.panel);
-    else drawDot(context, at, 4, colours.panel, colours.accent);
+    const point = { x: clamp(xOfWrite(read, axis) + 8, box.x + 6, box.x + box.w - 6), y };
+    if (read.trouble !== null) drawDot(context, point, 4, colours.bad, colours.panel);
+    else if (read.way === 'stale') drawDot(context, point, 4, colour, colours.panel);
+    else drawDot(context, point, 4, colours.panel, colours.accent);
   }
   const replica = oldestSafeTsInZone(context.frame, reader);
-  const water = waters.find(({ column }) => column.regions.includes(replica?.region ?? 0));
-  if (replica === undefined || water === undefined || water.safeY === null || reader.state === 'early')
+  const tsColumn = columns.find(({ column }) => column.regions.includes(replica?.region ?? 0));
+  if (replica === undefined || tsColumn === undefined || tsColumn.safeY === null || reader.state === 'early')
     return;
-  const { column, safeY } = water;
-  const lettering = { weight: 600, size: 13 };
+  const { column, safeY } = tsColumn;
+  const textStyle = { weight: 600, size: 13 };
   const ageUs = timestampAgeUs(replica.ts, context);
   const leftUs = replica.cause === null ? null : staleReadsLeftUs(reader, ageUs, context.now);
   const wordsY = y - Math.max(12, 16 * unit);
   if (askedUs <= ageUs)
-    writeIn(context, column, words.above, wordsY, { ...lettering, colour: colours.accent });
+    writeIn(context, column, words.above, wordsY, { ...textStyle, colour: colours.accent });
   else if (leftUs !== null) paintTimeLeft(context, column.x + 14, safeY, y, leftUs, column.w - 30);
   else if (reader.state === 'answered' && reads.at(-1)?.way === 'stale' && wordsY - safeY > 9)
-    writeIn(context, column, words.under, wordsY, { ...lettering, colour: colours.deep });
+    writeIn(context, column, words.under, wordsY, { ...textStyle, colour: colours.deep });
 }
 
 /** Paints how long stale reads will keep working while a safe ts is stuck. */
@@ -206,10 +210,10 @@ function writeIn(
   { x, w }: Pick<Rect, 'x' | 'w'>,
   words: string,
   y: number,
-  lettering: TextStyle,
+  textStyle: TextStyle,
 ): void {
-  if (penTextWidth(context, words, lettering) < w - 8)
-    drawText(context, words, x + w / 2, y, { ...lettering, align: 'center' });
+  if (penTextWidth(context, words, textStyle) < w - 8)
+    drawText(context, words, x + w / 2, y, { ...textStyle, align: 'center' });
 }
 
 /** Paints the names of the levels (resolved ts, safe ts, stale reads) in the margin, in order and without overlap. */
@@ -217,13 +221,13 @@ function paintNames(
   context: PaintContext,
   box: Rect,
   reader: ShownReadClient,
-  waters: readonly Levels[],
+  columns: readonly Levels[],
   askedY: number | null,
 ): void {
   const { colours, layout, frame, unit } = context;
   const { isCompact } = layout;
   const words = say.reads.tide;
-  const [first] = waters;
+  const [first] = columns;
   const names = [
     {
       name: say.story.stage.resolvedTs,
@@ -248,13 +252,13 @@ function paintNames(
   let above = box.y + 6 - blockH;
   for (const [i, { name, means, colour, at }] of names.entries()) {
     const y = clamp(at ?? 0, above + blockH, box.y + box.h - (names.length - i) * blockH + lineH);
-    const lettering = { colour, size: isCompact ? 12 : 15, weight: 600 };
+    const textStyle = { colour, size: isCompact ? 12 : 15, weight: 600 };
     above = y;
-    drawText(context, name, left, y, lettering);
+    drawText(context, name, left, y, textStyle);
     if (hasMeanings) drawText(context, means, left, y + lineH, { colour: colours.ink2, size: 12.5 });
     if (at === null || isCompact) continue;
     const leader = [
-      { x: left + penTextWidth(context, name, lettering) + 10, y },
+      { x: left + penTextWidth(context, name, textStyle) + 10, y },
       { x: box.x - 22, y },
       { x: box.x - 4, y: at },
     ];

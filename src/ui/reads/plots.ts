@@ -141,7 +141,7 @@ function latencyPlot(
         colours.bad,
       ),
     ],
-    notes: [...titleNotes(context), ...figures(context, axis, values, readers)],
+    notes: [...titleNotes(context), ...latencyLabel(context, axis, values, readers)],
   };
 }
 
@@ -172,16 +172,16 @@ function silenceLayers(
       colour: colours.bad,
       opacity: 0.16,
     };
-    const lettering = { colour: colours.bad, weight: 600, size: 12, align: 'center' } as const;
+    const textStyle = { colour: colours.bad, weight: 600, size: 12, align: 'center' } as const;
     const what = to === now && reader.state === 'failing' ? failing : silent;
     const name = readPolicyName(reader, true);
     const words = [`${name}: ${what}, ${secondsWithTenths(to - since)}`, `${name}: ${what}`, what].find(
-      (each) => penTextWidth(context, each, lettering) < xOfTime(axis, to) - xOfTime(axis, from) - 4,
+      (each) => penTextWidth(context, each, textStyle) < xOfTime(axis, to) - xOfTime(axis, from) - 4,
     );
     const whose: PlotLayer = { is: 'curve', samples: edge(1), colour: colours[reader.colour], width: 1.5 };
     if (words === undefined || layout.latency.h < 120) return [band, whose];
     const sample = { at: (from + to) / 2, value: valueAt(0.56) };
-    return [band, whose, { is: 'label', sample, offset: { x: 0, y: 0 }, words, ...lettering }];
+    return [band, whose, { is: 'label', sample, offset: { x: 0, y: 0 }, words, ...textStyle }];
   });
 }
 
@@ -203,7 +203,7 @@ function titleNotes({ layout, colours, state }: PaintContext): Shape[] {
  * Returns the large numbers beside the playhead, spaced apart: the longest wait of the read clients that get no answer, and below it each
  * other client's typical latency.
  */
-function figures(
+function latencyLabel(
   context: PaintContext,
   axis: TimeAxis,
   values: ValueAxis,
@@ -241,10 +241,10 @@ function figures(
   ].sort((a, b) => a.y - b.y);
   if (all.length === 0) {
     const hasRead = readers.some(({ ended }) => ended.length > 0);
-    const lettering = { colour: colours.ink3, align: 'center', halo: colours.panel } as const;
+    const textStyle = { colour: colours.ink3, align: 'center', halo: colours.panel } as const;
     return hasRead || layout.isStacked
       ? []
-      : [text(words.chart.noReads, box.x + box.w * 0.37, box.y + box.h / 2, lettering)];
+      : [text(words.chart.noReads, box.x + box.w * 0.37, box.y + box.h / 2, textStyle)];
   }
   const room = layout.isCompact ? 16 : Math.max(32, 42 * unit);
   const shown = all.slice(0, Math.max(1, Math.floor(box.h / room)));
@@ -348,7 +348,7 @@ function endLayers(
   const leftUs = staleReadsLeftUs(reader, ageUs, now);
   if (leftUs === null) return [];
   const end = { at: now + leftUs, value: ageUs + leftUs };
-  const lettering = { colour: colours.bad, weight: 600, size: 12.5, align: 'right' } as const;
+  const textStyle = { colour: colours.bad, weight: 600, size: 12.5, align: 'right' } as const;
   const words = say.reads.chart.endsAt(end.at);
   return [
     {
@@ -367,7 +367,7 @@ function endLayers(
             sample: { at: window.to, value: end.value },
             offset: { x: -6, y: 14 },
             words,
-            ...lettering,
+            ...textStyle,
           } as const,
         ]),
   ];

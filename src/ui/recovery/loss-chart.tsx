@@ -28,33 +28,33 @@ const GRID = { tickPx: 28, label: (ms: number) => `${ms / 1_000} s` };
 
 /** Plots the RPO that a disaster would cause at evenly spaced moments of the run. The disaster's moment is a marker that can be dragged. */
 export function LossChart({
-  prospects,
+  forecasts,
   place,
   onPlace,
 }: {
-  prospects: readonly DisasterForecast[];
+  forecasts: readonly DisasterForecast[];
   place: number;
   onPlace: (place: number) => void;
 }) {
   const area = useRef<HTMLDivElement>(null);
   const size = useSize(area);
   const colours = useColours();
-  const chosen = must(prospects[place], 'prospect');
+  const chosen = must(forecasts[place], 'prospect');
   // The candidate disaster times are evenly spaced, except for that of the run's own disaster.
-  const stepUs = max(pairs(prospects, (a, b) => b.at - a.at)) ?? 1;
-  const window = { from: prospects[0]?.at ?? 0, to: prospects.at(-1)?.at ?? 0 };
+  const stepUs = max(pairs(forecasts, (a, b) => b.at - a.at)) ?? 1;
+  const window = { from: forecasts[0]?.at ?? 0, to: forecasts.at(-1)?.at ?? 0 };
   const box = rect(LEFT, 0, Math.max(0, size.w - LEFT - RIGHT), Math.max(0, size.h - AXIS_H));
   const axis: TimeAxis = { box: { ...box, y: box.h, h: AXIS_H }, window };
   const worst = Math.max(
     1_000,
-    ...prospects.flatMap(({ losses }) => DRAWN.map((way) => losses[way]?.rpoMs ?? 0)),
+    ...forecasts.flatMap(({ losses }) => DRAWN.map((way) => losses[way]?.rpoMs ?? 0)),
   );
   const plot: Plot = {
     box,
     scale: linearScale(roundUpToNiceNumber(worst, [1, 1.5, 2, 3, 4, 6, 8])),
     padding: { top: 12, bottom: 0 },
     grid: GRID,
-    layers: layersOf(prospects, chosen, colours),
+    layers: layersOf(forecasts, chosen, colours),
     notes: gripAt(xOfTime(axis, chosen.at), colours),
   };
   return (
@@ -67,19 +67,19 @@ export function LossChart({
         at={chosen.at}
         range={window}
         stepUs={stepUs}
-        onSeek={(at) => onPlace(minIndex(prospects, (each) => Math.abs(each.at - at)))}
+        onSeek={(at) => onPlace(minIndex(forecasts, (each) => Math.abs(each.at - at)))}
       />
     </div>
   );
 }
 
 function layersOf(
-  prospects: readonly DisasterForecast[],
+  forecasts: readonly DisasterForecast[],
   chosen: DisasterForecast,
   colours: Palette,
 ): PlotLayer[] {
   const curves = DRAWN.map((way): PlotLayer => {
-    const samples = prospects.map(({ at, losses }) => ({ at, value: losses[way]?.rpoMs ?? Number.NaN }));
+    const samples = forecasts.map(({ at, losses }) => ({ at, value: losses[way]?.rpoMs ?? Number.NaN }));
     return { is: 'curve', samples, ...recoveryMethodStroke(way, colours) };
   });
   const dots = DRAWN.map((way): PlotLayer => {

@@ -13,11 +13,11 @@ const SHOWN_MAX = 40;
 /** The details of one recovery method: its command, its phases, and the first `SHOWN_MAX` transactions that it does not restore. */
 export function RecoveryMethodDetails({
   way,
-  prospect,
+  forecast,
   rehearsal,
 }: {
   way: DrillRecoveryMethod;
-  prospect: DisasterForecast;
+  forecast: DisasterForecast;
   rehearsal: DrillResult | null;
 }) {
   const { controller } = usePage();
@@ -31,12 +31,12 @@ export function RecoveryMethodDetails({
     nothing: 'disaster',
     undo: 'cdc cli undo',
     switchover: 'switchover',
-    flashback: `FLASHBACK CLUSTER TO TSO ${prospect.secondaryTs}`,
+    flashback: `FLASHBACK CLUSTER TO TSO ${forecast.secondaryTs}`,
     redo: `cdc redo apply --storage s3://redo/${logged ?? ''} --sink-uri tidb://`,
   }[way];
   const play = async ({ commands }: DrillResult): Promise<void> => {
     const rewritten = setCommands(controller, commands);
-    void controller.seek(prospect.at - RUN_UP_US);
+    void controller.seek(forecast.at - RUN_UP_US);
     await controller.playAfter(rewritten);
   };
   return (

@@ -8,12 +8,12 @@ import { recoveryMethodStroke } from './method-stroke.ts';
 
 /** A table that compares the recovery methods. Data loss is known at once; a method's downtime appears once the method has been simulated. */
 export function RecoveryMethodsTable({
-  prospect,
+  forecast,
   rehearsals,
   chosen,
   onChoose,
 }: {
-  prospect: DisasterForecast;
+  forecast: DisasterForecast;
   rehearsals: readonly DrillResult[];
   chosen: DrillRecoveryMethod;
   onChoose: (way: DrillRecoveryMethod) => void;
@@ -53,7 +53,7 @@ export function RecoveryMethodsTable({
                 </label>
               </th>
               <Figures
-                expected={prospect.losses[way]}
+                expected={forecast.losses[way]}
                 rehearsal={rehearsals.find((each) => each.way === way)}
               />
             </tr>

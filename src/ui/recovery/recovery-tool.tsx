@@ -45,22 +45,22 @@ export function RecoveryTool() {
 }
 
 function Survey() {
-  const prospects = useDisasterForecasts();
-  if (prospects === null)
+  const forecasts = useDisasterForecasts();
+  if (forecasts === null)
     return <p className="chart-voice mt-8 text-center text-[17px] text-ink-3">{say.recovery.working}</p>;
-  return <Ways prospects={prospects} />;
+  return <Ways forecasts={forecasts} />;
 }
 
 /** Compares the recovery methods at a chosen disaster time. It starts with the run's own disaster and recovery method, if the run has any. */
-function Ways({ prospects }: { prospects: readonly DisasterForecast[] }) {
+function Ways({ forecasts }: { forecasts: readonly DisasterForecast[] }) {
   const commands = useUi((state) => state.commands);
   const own = commands.find((command) => command.do === 'disaster' || command.do === 'switchover');
   const [place, setPlace] = useState(() =>
     own === undefined
-      ? Math.floor(prospects.length / 2)
+      ? Math.floor(forecasts.length / 2)
       : Math.max(
           0,
-          prospects.findLastIndex(({ at }) => at <= own.at),
+          forecasts.findLastIndex(({ at }) => at <= own.at),
         ),
   );
   const [way, setWay] = useState<DrillRecoveryMethod>(
@@ -68,22 +68,22 @@ function Ways({ prospects }: { prospects: readonly DisasterForecast[] }) {
       ? own.do
       : (commands.find((command) => command.do === 'recover')?.way ?? 'nothing'),
   );
-  const prospect = must(prospects[place], 'prospect');
-  const rehearsals = useSimulatedRecoveries(prospect.at);
+  const forecast = must(forecasts[place], 'prospect');
+  const rehearsals = useSimulatedRecoveries(forecast.at);
   return (
     <>
       <h3 className="chart-voice text-[19px] leading-6">
-        {say.recovery.ifLost(formatTimeToMs(prospect.at))}
+        {say.recovery.ifLost(formatTimeToMs(forecast.at))}
       </h3>
       <p className="text-ink-3">{say.recovery.drag}</p>
-      <LossChart prospects={prospects} place={place} onPlace={setPlace} />
+      <LossChart forecasts={forecasts} place={place} onPlace={setPlace} />
       <div className="mt-3 grid gap-x-8 gap-y-4 @2xl:grid-cols-[6fr_5fr]">
-        <RecoveryMethodsTable prospect={prospect} rehearsals={rehearsals} chosen={way} onChoose={setWay} />
-        <Watermarks prospect={prospect} />
+        <RecoveryMethodsTable forecast={forecast} rehearsals={rehearsals} chosen={way} onChoose={setWay} />
+        <Watermarks forecast={forecast} />
       </div>
       <RecoveryMethodDetails
         way={way}
-        prospect={prospect}
+        forecast={forecast}
         rehearsal={rehearsals.find((each) => each.way === way) ?? null}
       />
     </>

@@ -10,11 +10,11 @@ const REST_MS = 150;
 /** Returns what a disaster would cost at many moments of the open run; null until that is computed. */
 export function useDisasterForecasts(): readonly DisasterForecast[] | null {
   const { engine, controller } = usePage();
-  const [prospects, setProspects] = useState<readonly DisasterForecast[] | null>(null);
+  const [forecasts, setForecasts] = useState<readonly DisasterForecast[] | null>(null);
   useEffect(() => {
-    engine.prospects().then(setProspects, (error: unknown) => controller.toast('info', String(error)));
+    engine.forecasts().then(setForecasts, (error: unknown) => controller.toast('info', String(error)));
   }, [engine, controller]);
-  return prospects;
+  return forecasts;
 }
 
 /** Simulates each recovery method after a disaster at `at`, and returns the results that have arrived so far. */

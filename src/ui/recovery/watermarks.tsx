@@ -13,7 +13,7 @@ const WAYS: Partial<Record<(typeof RECOVERY_WATERMARK_KINDS)[number], DrillRecov
 };
 
 /** A bar for the watermark of each stage of replication that has one, on a shared time axis that ends at the disaster. */
-export function Watermarks({ prospect: { at, marks } }: { prospect: DisasterForecast }) {
+export function Watermarks({ forecast: { at, marks } }: { forecast: DisasterForecast }) {
   const colours = useColours();
   const nowMs = at / US_PER_MS;
   const rows = [

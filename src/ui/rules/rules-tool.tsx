@@ -114,7 +114,7 @@ function RuleRow({ rule, pieces, on, onSwitch }: RuleRowProps) {
   const words = say.rules;
   const compare = () =>
     store.setState({
-      compared: formatChanges({ ...NO_VARIANT_CHANGES, [on ? 'off' : 'on']: [rule.id] }),
+      variantFlags: formatChanges({ ...NO_VARIANT_CHANGES, [on ? 'off' : 'on']: [rule.id] }),
       ...stateWithToolOpen('variant'),
     });
   return (

@@ -77,16 +77,16 @@ describe('captions', () => {
 
   it('stand in the order of their moments, with ids of their own', () => {
     const marks = [{ at: 5_000, kind: 'caption', says: 'bound', beat: 'b', command: null } as const];
-    const told = insertCaption([early, bound], { caption: 'between', on: { at: 3_000 } }, 3_000, marks);
-    expect(told.map(({ caption }) => caption)).toEqual(['early', 'between', 'bound']);
+    const reported = insertCaption([early, bound], { caption: 'between', on: { at: 3_000 } }, 3_000, marks);
+    expect(reported.map(({ caption }) => caption)).toEqual(['early', 'between', 'bound']);
     const more = insertCaption([early, late], { caption: 'last', on: { at: 9_500 } }, 9_500, marks);
     expect(more.map(({ id }) => id)).toEqual(['a', 'caption-3', 'caption-4']);
   });
 
   it('keep their words when they are rebound, and take the place of their new moment', () => {
-    const telling = { title: '', shows: '', beats: [early, bound, late] };
+    const texts = { title: '', shows: '', beats: [early, bound, late] };
     const on = { at: 500 };
-    expect(withCaptionTriggerChanged(telling, 'b', { on, at: 500 }, []).beats).toEqual([
+    expect(withCaptionTriggerChanged(texts, 'b', { on, at: 500 }, []).beats).toEqual([
       { ...bound, on },
       early,
       late,
@@ -112,9 +112,9 @@ describe('captions', () => {
   it('survive in a link, with the library’s story they were written over', async () => {
     const story = libraryDoc('first-light');
     if (story === null) throw new Error('no story');
-    const told = withScenarioTexts(story, { title: 'Mine', shows: 'What I did.', beats: [early, bound] });
-    if (!told.ok) throw new Error(told.error);
-    const link = await encodeLink(told.value);
+    const reported = withScenarioTexts(story, { title: 'Mine', shows: 'What I did.', beats: [early, bound] });
+    if (!reported.ok) throw new Error(reported.error);
+    const link = await encodeLink(reported.value);
     const read = await decodeLink(link.ok ? link.value : '');
     expect(read).toMatchObject({ ok: true, value: { doc: { title: 'Mine', beats: [early, bound] } } });
   });

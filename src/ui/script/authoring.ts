@@ -126,29 +126,29 @@ export function insertCaption(
 
 /** Binds a caption to another time or event, and moves it to the matching position in the list. Its id and text stay. */
 export function withCaptionTriggerChanged(
-  telling: ScenarioTexts,
+  texts: ScenarioTexts,
   id: string,
   { on, at }: CaptionTrigger,
   marks: readonly TimeAxisMark[],
 ): ScenarioTexts {
-  const beat = telling.beats.find((each) => each.id === id);
-  if (beat === undefined) return telling;
-  const others = telling.beats.filter((each) => each !== beat);
-  return { ...telling, beats: insertCaption(others, { ...beat, on }, at, marks) };
+  const beat = texts.beats.find((each) => each.id === id);
+  if (beat === undefined) return texts;
+  const others = texts.beats.filter((each) => each !== beat);
+  return { ...texts, beats: insertCaption(others, { ...beat, on }, at, marks) };
 }
 
 /** Applies a change to a caption's texts or target, dropping an empty `points` or `button`. */
 export function withEditedCaption(
-  telling: ScenarioTexts,
+  texts: ScenarioTexts,
   id: string,
   change: Partial<Omit<CaptionSpec, 'id' | 'on'>>,
 ): ScenarioTexts {
-  const beats = telling.beats.map((beat): CaptionSpec => {
+  const beats = texts.beats.map((beat): CaptionSpec => {
     if (beat.id !== id) return beat;
     const { points = '', button = '', ...rest } = { ...beat, ...change };
     return { ...rest, ...(points !== '' && { points }), ...(button !== '' && { button }) };
   });
-  return { ...telling, beats };
+  return { ...texts, beats };
 }
 
 /**
@@ -209,10 +209,10 @@ export function moveCaptionsBeforeUserActions(
 }
 
 /** Returns the scenario with other texts; fails with a one-line message if the result is not a valid document. */
-export function withScenarioTexts(scenario: ScenarioDoc, telling: ScenarioTexts): Result<ScenarioDoc> {
-  const long = telling.beats.find(({ caption }) => caption.length > LIMITS.textChars);
+export function withScenarioTexts(scenario: ScenarioDoc, texts: ScenarioTexts): Result<ScenarioDoc> {
+  const long = texts.beats.find(({ caption }) => caption.length > LIMITS.textChars);
   if (long !== undefined) return fail(say.author.longCaption(long.caption.length, LIMITS.textChars));
-  const next = { ...scenario, ...telling };
+  const next = { ...scenario, ...texts };
   const read = parseEditedScenario(omitDefaults(next));
   return read.ok ? ok(next) : fail(read.error);
 }

@@ -33,10 +33,10 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
   const untilUs = useUi((state) => state.untilUs);
   const marks = useUi((state) => state.marks);
   const story = useUi((state) => state.scenario?.id);
-  const editMoment = (telling: ScenarioTexts, text: string) => {
+  const editMoment = (texts: ScenarioTexts, text: string) => {
     const at = parseDuration(text.replace(/\s/g, ''));
     if (at === null || at > untilUs) return fail(say.author.badMoment(text, formatTimeToMs(untilUs)));
-    return ok(withCaptionTriggerChanged(telling, id, { on: { at }, at }, marks));
+    return ok(withCaptionTriggerChanged(texts, id, { on: { at }, at }, marks));
   };
   const withIds = useRealIds();
   const commands = useUi((state) => state.commands);
@@ -85,15 +85,15 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
           value={translateStory(story, beat.caption)}
           rows={2}
           aria-label={say.author.caption(number)}
-          edit={(telling, caption) =>
-            caption === '' ? fail(say.author.emptyCaption) : ok(withEditedCaption(telling, id, { caption }))
+          edit={(texts, caption) =>
+            caption === '' ? fail(say.author.emptyCaption) : ok(withEditedCaption(texts, id, { caption }))
           }
           className="field h-auto field-sizing-content min-h-[48px] w-full resize-y py-[6px] text-xs leading-[17px]"
         />
         <CaptionTargetField
           points={beat.points}
           onChange={(points = '') =>
-            void editStoryText(page, (telling) => ok(withEditedCaption(telling, id, { points })))
+            void editStoryText(page, (texts) => ok(withEditedCaption(texts, id, { points })))
           }
         />
         <label className="flex flex-1 basis-[200px] items-center gap-2 text-2xs whitespace-nowrap text-ink-2">
@@ -104,7 +104,7 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
             value={beat.button ?? ''}
             placeholder={next === undefined ? say.lesson.again : toNext}
             maxLength={LIMITS.nameChars}
-            edit={(telling, button) => ok(withEditedCaption(telling, id, { button }))}
+            edit={(texts, button) => ok(withEditedCaption(texts, id, { button }))}
             className="field w-0 flex-1 text-2xs"
           />
         </label>
@@ -133,9 +133,7 @@ function Rebind({ id, number, bindings }: { id: string } & Pick<Props, 'number' 
     setOpen(false);
     toggle.current?.focus();
     const { marks } = page.store.getState();
-    const done = await editStoryText(page, (telling) =>
-      ok(withCaptionTriggerChanged(telling, id, offer, marks)),
-    );
+    const done = await editStoryText(page, (texts) => ok(withCaptionTriggerChanged(texts, id, offer, marks)));
     if (!done.ok) page.controller.toast('problem', done.error);
   };
   return (

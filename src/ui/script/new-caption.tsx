@@ -41,8 +41,8 @@ export function NewCaption({ story, bindings }: { story: string; bindings: Capti
     pick(null);
     // Focus the text field, since the Add button is now disabled and would lose the focus.
     field.current?.focus();
-    const done = await editStoryText(page, (telling) =>
-      ok({ ...telling, beats: insertCaption(telling.beats, added, bound.at, marks) }),
+    const done = await editStoryText(page, (texts) =>
+      ok({ ...texts, beats: insertCaption(texts.beats, added, bound.at, marks) }),
     );
     if (done.ok) return;
     setDraftText(draftKey, caption + (getDraftText(draftKey) ?? ''));

@@ -10,7 +10,7 @@ interface Props {
   readonly name: string;
   readonly value: string;
   /** Applies the trimmed text to the run's title, summary or captions, or returns an error message. */
-  readonly edit: (telling: ScenarioTexts, text: string) => Result<ScenarioTexts>;
+  readonly edit: (texts: ScenarioTexts, text: string) => Result<ScenarioTexts>;
   /** If set, the field is a textarea with this many rows instead of a single line. */
   readonly rows?: number;
   readonly className: string;
@@ -35,7 +35,7 @@ export function TextField({ name, value, edit, rows, ...attributes }: Props) {
       return (opening?.scenario ?? scenario)?.id === story;
     };
     if (text === null || !isOpen()) return;
-    const done = await editStoryText(page, (telling) => (isOpen() ? edit(telling, text.trim()) : fail('')));
+    const done = await editStoryText(page, (texts) => (isOpen() ? edit(texts, text.trim()) : fail('')));
     setProblem(done.ok ? '' : done.error);
     if (!done.ok || !isOpen()) return;
     // The user may have typed more while the edit was applied. Keep that text as a draft of the new value.

@@ -32,7 +32,7 @@ export function DownstreamCard({
       {frame.recovery !== null && <AfterDisaster bill={frame.recovery} />}
       {downstream !== null && frame.recovery === null && (
         <>
-          <Standing downstream={downstream} delivery={changefeedDeliveryOf(frame, changefeed?.id)} />
+          <DownstreamStatus downstream={downstream} delivery={changefeedDeliveryOf(frame, changefeed?.id)} />
           <div className="mt-[7px] grid w-full grid-cols-3 gap-1 text-2xs">
             <Figure name={say.lane.missing} value={downstream.missing} />
             <Figure name={say.lane.stale} value={downstream.stale} />
@@ -80,7 +80,13 @@ function stateOf(recovery: RecoveryReport): string {
  * Shows how far the downstream cluster lags. Keys may differ while changes are in flight, so they count as lost only if they still differ
  * after the changefeed has drained.
  */
-function Standing({ downstream, delivery }: { downstream: DownstreamRow; delivery: Delivery | undefined }) {
+function DownstreamStatus({
+  downstream,
+  delivery,
+}: {
+  downstream: DownstreamRow;
+  delivery: Delivery | undefined;
+}) {
   const differ = downstream.missing + downstream.stale + downstream.extra;
   const atRest = differ === 0 ? [say.lane.same, say.lane.drained] : [formatCount(differ), say.lane.lost];
   const lagMs = delivery?.lagMs ?? null;

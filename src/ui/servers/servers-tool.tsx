@@ -115,15 +115,15 @@ function LinkCard({ frame, zones: [a, b] }: { frame: Frame; zones: readonly [Zon
   const rows = frame.links.filter(({ from, to }) => (from === a && to === b) || (from === b && to === a));
   const sum = (field: 'bytesPerS' | 'messagesPerS' | 'usdPerMonth') =>
     rows.reduce((all, row) => all + row[field], 0);
-  const trouble = [...new Set(rows.map(linkFaultText))].filter((words) => words !== '').join(', ');
+  const problem = [...new Set(rows.map(linkFaultText))].filter((words) => words !== '').join(', ');
   const [aName, bName] = [zoneNameIn(frame, a), zoneNameIn(frame, b)];
   const carries = say.map.linkCarries(bytesPerS(sum('bytesPerS')), formatCount(sum('messagesPerS')));
   return (
     <Card
       refName={refTo.link(a, b)}
       title={say.map.link(aName, bName)}
-      name={say.aria.link(aName, bName, trouble === '' ? carries : trouble)}
-      tag={<b className="font-semibold text-accent">{trouble}</b>}
+      name={say.aria.link(aName, bName, problem === '' ? carries : problem)}
+      tag={<b className="font-semibold text-accent">{problem}</b>}
     >
       <span>{carries}</span>
       <span>{say.map.linkBill(usd(sum('usdPerMonth')))}</span>

@@ -19,6 +19,6 @@ export async function addressAsLesson({
   return runAddress(
     run,
     { ...NO_VIEWPOINT, look: 'lesson', ...displayChoicesForLink(state) },
-    await engine.print(state.newest),
+    await engine.linkFingerprint(state.newest),
   );
 }

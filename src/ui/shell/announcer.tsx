@@ -27,14 +27,14 @@ export function ScreenReaderAnnouncer() {
       if (shown === null || shown === before?.frame) return;
       const after: AnnouncerInput = { frame: shown, marks };
       // Frames of different runs are not compared.
-      const news = before === null || scenario !== run ? [] : announcementsBetween(before, after);
+      const announcements = before === null || scenario !== run ? [] : announcementsBetween(before, after);
       // Drop the queued announcements: they are not true of another run, or of an earlier moment.
       if (scenario !== run || shown.at < (before?.frame.at ?? 0)) waiting = [];
       before = after;
       run = scenario;
-      const now = news.filter(({ weight }) => weight === 'urgent');
+      const now = announcements.filter(({ weight }) => weight === 'urgent');
       if (now.length > 0) setUrgent(joinAnnouncements(now));
-      waiting.push(...news.filter(({ weight }) => weight !== 'urgent'));
+      waiting.push(...announcements.filter(({ weight }) => weight !== 'urgent'));
       if (timer === null) speak();
     });
     return () => {

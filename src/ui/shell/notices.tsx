@@ -51,7 +51,7 @@ export function CrashAlert() {
   const page = usePage();
   const crash = useUi((state) => state.crash);
   if (crash === null) return null;
-  const { title, text } = say.errors.troubles[crash.trouble];
+  const { title, text } = say.errors.troubles[crash.kind];
   const restart =
     crash.keyframeAt > 0
       ? say.errors.crashRestartAt(formatTimeToMs(crash.keyframeAt))
@@ -71,14 +71,14 @@ export function CrashAlert() {
       <pre className="num mt-3 max-h-[120px] overflow-auto rounded-md bg-shade p-2 text-2xs whitespace-pre-wrap">
         {crash.error}
       </pre>
-      {crash.trouble === 'bug' && (
+      {crash.kind === 'bug' && (
         <p className="num mt-2 text-2xs break-all text-ink-3 select-all">{crash.link}</p>
       )}
       <div className="mt-4 flex gap-2">
         <button type="button" className="btn btn-ink" onClick={() => page.restart()}>
-          {crash.trouble === 'unfetched' ? say.errors.crashReload : restart}
+          {crash.kind === 'unfetched' ? say.errors.crashReload : restart}
         </button>
-        {crash.trouble === 'bug' && (
+        {crash.kind === 'bug' && (
           <button type="button" className="btn" onClick={() => void copy()}>
             {say.errors.crashCopy}
           </button>

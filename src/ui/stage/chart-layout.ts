@@ -33,16 +33,17 @@ export function stackedChartHeightShare({ hasBoard, hidesCluster }: StageContent
 export function layoutChart(
   room: LayoutSpace,
   present: KeyRowsLayout,
-  parts: StageContentOptions,
+  content: StageContentOptions,
 ): ChartLayout {
-  if (parts.only === 'latency')
+  if (content.only === 'latency')
     return chartBeside(
       { ...room, stageW: 0 },
       { ...present, rows: { ...present.rows, tide: null } },
-      { ...parts, chart: 'latency' },
+      { ...content, chart: 'latency' },
     );
-  const charted: StageContentOptions = present.rows.tide === null ? parts : { ...parts, chart: 'latency' };
-  return room.isStacked || parts.only !== null
+  const charted: StageContentOptions =
+    present.rows.tide === null ? content : { ...content, chart: 'latency' };
+  return room.isStacked || content.only !== null
     ? chartBelow(room, charted)
     : chartBeside(room, present, charted);
 }
@@ -82,29 +83,29 @@ export function addRangeControls<S>(
   };
 }
 
-function chartBelow({ w, h, chartH }: LayoutSpace, parts: StageContentOptions): ChartLayout {
+function chartBelow({ w, h, chartH }: LayoutSpace, content: StageContentOptions): ChartLayout {
   const area = rect(46, h - chartH, w - 46, chartH);
-  return { ...plotsIn(area, 22, parts, null), aboveChart: null, belowChart: null };
+  return { ...plotsIn(area, 22, content, null), aboveChart: null, belowChart: null };
 }
 
-function chartBeside(room: LayoutSpace, present: KeyRowsLayout, parts: StageContentOptions): ChartLayout {
+function chartBeside(room: LayoutSpace, present: KeyRowsLayout, content: StageContentOptions): ChartLayout {
   const { w, h, stageW, px } = room;
   const { client, header, tide } = present.rows;
   const x = stageW + px(68, 50);
   const titleH = px(32, 22);
-  const top = parts.hasBoard === true ? titleH - px(6, 2) : Math.max(header.y, client.h) + titleH;
-  const hasRoom = parts.hasRange === true || h >= (parts.hasTable === true ? 260 : 440);
-  const ownTableH = hasRoom ? px(112, Math.max(TABLE_LEAST_PX, minTableHeight(parts))) : 0;
+  const top = content.hasBoard === true ? titleH - px(6, 2) : Math.max(header.y, client.h) + titleH;
+  const hasRoom = content.hasRange === true || h >= (content.hasTable === true ? 260 : 440);
+  const ownTableH = hasRoom ? px(112, Math.max(TABLE_LEAST_PX, minTableHeight(content))) : 0;
   // If the resolved-ts view is shown, the lag plot gets the same position and scale, so that the checkpoint line continues into the lag
   // curve. The latency plot then gets the height of the zones' rows.
   const [latencyH, trackH, tableH] =
-    tide === null || parts.hidesCluster === true
+    tide === null || content.hidesCluster === true
       ? [null, px(28, 22), ownTableH]
       : [present.zonesH, present.gap, present.footH];
   const above = rect(x, -px(9, 6), w - x, client.h + px(6, 4));
   const table = rect(x, h - tableH + px(10, 6), w - x, tableH - px(10, 6));
   return {
-    ...plotsIn(rect(x, top, w - x, h - top - tableH), trackH, parts, latencyH),
+    ...plotsIn(rect(x, top, w - x, h - top - tableH), trackH, content, latencyH),
     aboveChart: above,
     belowChart: tableH >= TABLE_LEAST_PX ? table : null,
   };
@@ -114,18 +115,18 @@ function chartBeside(room: LayoutSpace, present: KeyRowsLayout, parts: StageCont
  * Divides the chart's area into an upper plot, the timeline and a lower plot. The plots are latency and, if the resolved-ts view is shown,
  * lag; or else a design's main metric and latency. Without `fixedH` the upper plot is a little taller.
  */
-function plotsIn(area: Rect, trackH: number, parts: StageContentOptions, fixedH: number | null) {
-  const { chart = 'latency' } = parts;
+function plotsIn(area: Rect, trackH: number, content: StageContentOptions, fixedH: number | null) {
+  const { chart = 'latency' } = content;
   const plotsH = area.h - trackH;
   const share = {
-    latency: hasResolvedTsView(parts) ? 0.54 : 1,
+    latency: hasResolvedTsView(content) ? 0.54 : 1,
     'view-age': 0.5,
     lag: 0.6,
     // With the cluster hidden no write is visible, so the plot of data at risk takes the whole chart.
-    rpo: parts.hidesCluster === true ? 1 : 0.6,
+    rpo: content.hidesCluster === true ? 1 : 0.6,
     'cross-zone-traffic': 0.6,
   }[chart];
-  const upperH = (hasResolvedTsView(parts) ? fixedH : null) ?? Math.round(plotsH * share);
+  const upperH = (hasResolvedTsView(content) ? fixedH : null) ?? Math.round(plotsH * share);
   const row = (offset: number, h: number) => rect(area.x, area.y + offset, area.w, h);
   const [upper, timeline, lower] = [
     row(0, upperH),
@@ -133,7 +134,7 @@ function plotsIn(area: Rect, trackH: number, parts: StageContentOptions, fixedH:
     row(upperH + trackH, plotsH - upperH),
   ];
   if (chart === 'latency')
-    return { chart, panels: [], latency: upper, timeline, lag: hasResolvedTsView(parts) ? lower : null };
+    return { chart, panels: [], latency: upper, timeline, lag: hasResolvedTsView(content) ? lower : null };
   return {
     chart,
     panels: chart === 'view-age' ? [upper, lower] : [upper],

@@ -179,8 +179,8 @@ export function cellExtentOf({ x, w, cellW = w }: KeyAxisColumn): { readonly x: 
 }
 
 function binsOf(regions: readonly RegionRow[], x: number, w: number, chosen: RegionId): KeyAxisColumn[] {
-  const at = regions.findIndex(({ id }) => id === chosen);
-  const [from, to] = at < 0 ? [0, 0] : [Math.max(0, at - 1), Math.min(regions.length, at + 2)];
+  const index = regions.findIndex(({ id }) => id === chosen);
+  const [from, to] = index < 0 ? [0, 0] : [Math.max(0, index - 1), Math.min(regions.length, index + 2)];
   const lens = Math.min(LENS, w / 9);
   const each = (w - (to - from) * lens) / (regions.length - (to - from));
   const perBin = Math.ceil(BIN / each);

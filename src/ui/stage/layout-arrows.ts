@@ -18,15 +18,15 @@ export function layoutArrows(
     return { y: (top + cellY) / 2, h: Math.max(8, cellY - top) };
   });
   const spots = painted.flatMap(
-    ({ arrow: { progress: _age, ...message }, at, progress, columnW, isNamed }) => {
-      const [start, head, end] = [at(0), at(progress), at(1)];
+    ({ arrow: { progress: _age, ...message }, pointAt, progress, columnW, isNamed }) => {
+      const [start, head, end] = [pointAt(0), pointAt(progress), pointAt(1)];
       const shareAt = (y: number) => (y - start.y) / (end.y - start.y);
       const [gap] = gaps.toSorted((a, b) => Math.abs(a.y - head.y) - Math.abs(b.y - head.y));
       if (gap === undefined) return [];
-      const { x } = at(clamp(shareAt(gap.y) || 0, 0, 1));
+      const { x } = pointAt(clamp(shareAt(gap.y) || 0, 0, 1));
       const w = clamp(0.34 * columnW, 10, 28);
       const isAside = !isCrowded && columnW > ROOMY_PX && Math.abs(end.y - start.y) > gap.h + 4;
-      const tail = isAside ? [0, 0.25, 0.5, 0.75, 1].map((share) => at(share * progress)) : [];
+      const tail = isAside ? [0, 0.25, 0.5, 0.75, 1].map((share) => pointAt(share * progress)) : [];
       return {
         key: `${message.seq} ${message.region}`,
         message,

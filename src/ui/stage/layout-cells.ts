@@ -52,7 +52,7 @@ function extentOf(own: PeerRow['own'], column: KeyAxisColumn, axis: KeyAxis): Pl
   if (open === undefined) return { x, w: Math.max(LEAST_PX, right - x) };
   // A Raft log that is shown fills the rest of its Region's column, and no cell may reach across it.
   if (column.x > open.x) return cellExtentOf(column);
-  const squeezed = (at: number) =>
-    Math.min(at, open.x + cellExtentOf(open).w * Math.min(1, (at - open.x) / open.w));
+  const squeezed = (index: number) =>
+    Math.min(index, open.x + cellExtentOf(open).w * Math.min(1, (index - open.x) / open.w));
   return { x: squeezed(x), w: Math.max(LEAST_PX, squeezed(right) - squeezed(x)) };
 }

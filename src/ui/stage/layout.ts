@@ -172,9 +172,9 @@ export function layoutStage<S extends Placed>(
   size: Size,
   isPhone: boolean,
   pageUnit: number,
-  parts: StageContentOptions,
+  content: StageContentOptions,
 ): StageLayout<S> {
-  return addRangeControls(fitStage(cluster, size, isPhone, pageUnit, parts), size, parts);
+  return addRangeControls(fitStage(cluster, size, isPhone, pageUnit, content), size, content);
 }
 
 function fitStage<S extends Placed>(
@@ -182,25 +182,25 @@ function fitStage<S extends Placed>(
   size: Size,
   isPhone: boolean,
   pageUnit: number,
-  parts: StageContentOptions,
+  content: StageContentOptions,
 ): StageLayout<S> {
-  const unit = unitOf(size, pageUnit, parts);
-  if (parts.hasBoard === true) return layoutBoard(size, isPhone, unit, parts);
-  let layout = layoutParts(cluster, size, isPhone, unit, parts);
+  const unit = unitOf(size, pageUnit, content);
+  if (content.hasBoard === true) return layoutBoard(size, isPhone, unit, content);
+  let layout = layoutParts(cluster, size, isPhone, unit, content);
   // Shrink the layout to fit, except on a phone: scrolling is easy there, and PD's row must stay reachable.
   if (!isPhone && (layout.height > size.h || isTideSqueezed(layout))) {
-    const hasPd = parts.hasPd && parts.isPdOptional !== true;
+    const hasPd = content.hasPd && content.isPdOptional !== true;
     const smaller = [{ hasPd }, { hasPd, isTight: true }].map((less) =>
-      layoutParts(cluster, size, isPhone, unit, { ...parts, ...less }),
+      layoutParts(cluster, size, isPhone, unit, { ...content, ...less }),
     );
     const fitting =
       smaller.find(({ height }) => height <= size.h) ?? (layout.txnStrip === null ? undefined : smaller[0]);
     if (fitting !== undefined) return fitting;
   }
   // On a phone, what a disaster would lose matters more than the rows of the captures.
-  if (isPhone && parts.chart === 'rpo' && parts.hidesSink !== true && layout.height > size.h)
-    return fitStage(cluster, size, isPhone, unit, { ...parts, hidesSink: true });
-  for (const fewer of parts.shrinks === true ? fewerParts(parts, isPhone) : [])
+  if (isPhone && content.chart === 'rpo' && content.hidesSink !== true && layout.height > size.h)
+    return fitStage(cluster, size, isPhone, unit, { ...content, hidesSink: true });
+  for (const fewer of content.shrinks === true ? fewerParts(content, isPhone) : [])
     if (layout.height > size.h || isRecoverySqueezed(layout))
       layout = layoutParts(cluster, size, isPhone, unit, fewer);
   return layout;
@@ -227,10 +227,10 @@ function layoutBoard<S extends Placed>(
   size: Size,
   isPhone: boolean,
   unit: number,
-  parts: StageContentOptions,
+  content: StageContentOptions,
 ): StageLayout<S> {
   const leastH =
-    parts.shrinks === true && parts.hasTallBoard === true ? PHONE_BOARD_PX : 2 * CHART_LEAST_PX + 40;
+    content.shrinks === true && content.hasTallBoard === true ? PHONE_BOARD_PX : 2 * CHART_LEAST_PX + 40;
   const isLow = isPhone && size.h < leastH;
   const bare = {
     hasChangefeed: false,
@@ -239,15 +239,15 @@ function layoutBoard<S extends Placed>(
     hasSwitch: false,
     hasLedger: false,
     txnStripH: 0,
-    only: isLow ? 'present' : parts.only,
+    only: isLow ? 'present' : content.only,
   } as const;
   // On a phone, let the chart scroll out of sight rather than shrink the panel of views until that panel scrolls.
   const h =
-    isPhone && !isLow && parts.only === null && parts.shrinks !== true
+    isPhone && !isLow && content.only === null && content.shrinks !== true
       ? Math.max(size.h, PHONE_BOARD_PX)
       : size.h;
   const layout = layoutParts<S>({ zones: [], stores: [] }, { ...size, h }, isPhone, unit, {
-    ...parts,
+    ...content,
     ...bare,
   });
   const chartY = layout.hasChart ? (layout.panels[0]?.y ?? 0) - 8 : size.h;
@@ -259,11 +259,14 @@ function layoutBoard<S extends Placed>(
  * Returns ever smaller sets of panes to try when height is short: first without the chart below the cluster diagram, then without the
  * sink's rows, then without the resolved-ts view. The zones and the story's picture always stay.
  */
-function fewerParts(parts: StageContentOptions, isPhone: boolean): readonly StageContentOptions[] {
-  const withoutChart: StageContentOptions = { ...parts, only: parts.only ?? (isPhone ? 'present' : null) };
+function fewerParts(content: StageContentOptions, isPhone: boolean): readonly StageContentOptions[] {
+  const withoutChart: StageContentOptions = {
+    ...content,
+    only: content.only ?? (isPhone ? 'present' : null),
+  };
   const withoutSink = { ...withoutChart, hidesSink: true };
-  const isAboutTide = parts.only === 'tide' || parts.only === 'latency';
-  return [withoutChart, withoutSink, { ...withoutSink, hasChangefeed: isAboutTide && parts.hasChangefeed }];
+  const isAboutTide = content.only === 'tide' || content.only === 'latency';
+  return [withoutChart, withoutSink, { ...withoutSink, hasChangefeed: isAboutTide && content.hasChangefeed }];
 }
 
 function layoutParts<S extends Placed>(
@@ -271,14 +274,14 @@ function layoutParts<S extends Placed>(
   size: Size,
   isPhone: boolean,
   unit: number,
-  parts: StageContentOptions,
+  content: StageContentOptions,
 ): StageLayout<S> {
   const { w } = size;
-  const { only } = parts;
+  const { only } = content;
   const groups =
-    only === 'tide' || parts.isLost === true || parts.hidesCluster === true
+    only === 'tide' || content.isLost === true || content.hidesCluster === true
       ? []
-      : groupsOf(cluster.zones, cluster.stores, parts);
+      : groupsOf(cluster.zones, cluster.stores, content);
   const isStacked = isPhone && only !== 'latency';
   const stageW = isPhone || only !== null ? w : widthBesideChart(w);
   const traits = {
@@ -292,30 +295,30 @@ function layoutParts<S extends Placed>(
   const h =
     only === 'latency'
       ? Math.max(size.h, 200)
-      : Math.max(size.h, leastHeight(unsized, groups, parts) + leastChartH);
+      : Math.max(size.h, leastHeight(unsized, groups, content) + leastChartH);
   const chartH =
     leastChartH === 0
       ? 0
       : clamp(
-          Math.round(h * stackedChartHeightShare(parts)),
+          Math.round(h * stackedChartHeightShare(content)),
           leastChartH - 10,
-          h - leastHeight(unsized, groups, parts) - 10,
+          h - leastHeight(unsized, groups, content) - 10,
         );
   const room: LayoutSpace = { ...unsized, h, chartH };
-  const present = layoutPresent(room, groups, parts);
+  const present = layoutPresent(room, groups, content);
   const shown = {
-    hasPresent: only !== 'latency' && parts.isLost !== true,
+    hasPresent: only !== 'latency' && content.isLost !== true,
     hasChart: only === null || only === 'latency',
   };
   return {
     unit,
     height: h,
     board: null,
-    lost: parts.isLost === true ? present.rows.choice : null,
+    lost: content.isLost === true ? present.rows.choice : null,
     ...shown,
     ...traits,
     ...present.rows,
-    ...layoutChart(room, present, parts),
+    ...layoutChart(room, present, content),
   };
 }
 
@@ -329,29 +332,32 @@ function readersHeight({ px }: Pick<LayoutSpace, 'px'>, { hasReaders }: Group): 
 }
 
 /** The heights of the rows that do not grow with the cluster diagram. */
-function fixedHeights({ px, isStacked }: Pick<LayoutSpace, 'px' | 'isStacked'>, parts: StageContentOptions) {
-  const { hasSubject, hasSwitch, captures, only } = parts;
+function fixedHeights(
+  { px, isStacked }: Pick<LayoutSpace, 'px' | 'isStacked'>,
+  content: StageContentOptions,
+) {
+  const { hasSubject, hasSwitch, captures, only } = content;
   const laneH =
-    parts.isTight === true ? 17 : Math.max(17, Math.min(px(30, 23), px(100, 68) / Math.max(1, captures)));
+    content.isTight === true ? 17 : Math.max(17, Math.min(px(30, 23), px(100, 68) / Math.max(1, captures)));
   const targetH = px(32, 24);
   // The zones share the remaining height with the resolved-ts view or the story's own picture, if there is one.
-  const isShared = only !== 'map' && (hasResolvedTsView(parts) || hasSubject);
+  const isShared = only !== 'map' && (hasResolvedTsView(content) || hasSubject);
   const gaps = { switched: px(30, 28), plain: isStacked ? 10 : px(28, 22) };
-  const { hasLedger = false, txnStripH = 0 } = parts;
-  const sinkH = hasSink(parts) ? px(10, 4) + captures * laneH + px(12, 4) + targetH : 0;
+  const { hasLedger = false, txnStripH = 0 } = content;
+  const sinkH = hasSink(content) ? px(10, 4) + captures * laneH + px(12, 4) + targetH : 0;
   // If the chart is beside the resolved-ts view, its table of metrics is only as tall as the rows below that view. So make those rows tall
   // enough for the table.
-  const tableH = isShared && !hasSubject && !isStacked ? minTableHeight(parts) : 0;
+  const tableH = isShared && !hasSubject && !isStacked ? minTableHeight(content) : 0;
   return {
     ledgerH: hasLedger ? px(txnStripH === 0 ? 84 : 66, 62) : 0,
     stripH: txnStripH === 0 ? 0 : px(txnStripH + 8, txnStripH * (isStacked ? 1 : 0.82) + 8),
-    ...topHeights(px, parts),
+    ...topHeights(px, content),
     laneH,
     targetH,
     isShared,
     footH: Math.max(sinkH, tableH),
     spareH: Math.max(0, tableH - sinkH),
-    gap: hasSwitch ? gaps.switched : Number(isShared && parts.hidesCluster !== true) * gaps.plain,
+    gap: hasSwitch ? gaps.switched : Number(isShared && content.hidesCluster !== true) * gaps.plain,
   };
 }
 
@@ -378,14 +384,14 @@ function leastZonesHeight(
 function leastHeight(
   room: Omit<LayoutSpace, 'h' | 'chartH'>,
   groups: readonly Group[],
-  parts: StageContentOptions,
+  content: StageContentOptions,
 ): number {
-  const { top, footH, gap, isShared, ledgerH, stripH } = fixedHeights(room, parts);
-  const sharedH = parts.hasSubject
-    ? SUBJECT_LEAST_PX[parts.isTight === true ? 'tight' : 'usual']
-    : leastTideHeight(parts);
+  const { top, footH, gap, isShared, ledgerH, stripH } = fixedHeights(room, content);
+  const sharedH = content.hasSubject
+    ? SUBJECT_LEAST_PX[content.isTight === true ? 'tight' : 'usual']
+    : leastTideHeight(content);
   return Math.ceil(
-    top + leastZonesHeight(room, groups, parts) + ledgerH + stripH + gap + (isShared ? sharedH : 0) + footH,
+    top + leastZonesHeight(room, groups, content) + ledgerH + stripH + gap + (isShared ? sharedH : 0) + footH,
   );
 }
 
@@ -401,35 +407,35 @@ function leastTideHeight({ showsReads = false, hasLocks = false }: StageContentO
 export type KeyRowsLayout = ReturnType<typeof layoutPresent<unknown>>;
 
 /** Lays out the rows that span the key axis. Also returns the heights that a chart beside them lines up with. */
-function layoutPresent<S>(room: LayoutSpace, groups: readonly Group<S>[], parts: StageContentOptions) {
+function layoutPresent<S>(room: LayoutSpace, groups: readonly Group<S>[], content: StageContentOptions) {
   const { h, stageW, chartH, isCompact, px } = room;
   const { clientH, headerH, top, laneH, targetH, footH, spareH, gap, isShared, ledgerH, stripH } =
-    fixedHeights(room, parts);
-  const { hasSubject, showsReads = false } = parts;
-  const labelW = labelWidth(room, parts);
+    fixedHeights(room, content);
+  const { hasSubject, showsReads = false } = content;
+  const labelW = labelWidth(room, content);
   const row = (y: number, height: number) =>
     rect(labelW, y, stageW - labelW - px(isCompact ? 0 : 10, 2), height);
 
-  const client = row(parts.hasPd ? clientH : 0, clientH);
-  const pd = parts.hasPd ? row(0, clientH) : null;
+  const client = row(content.hasPd ? clientH : 0, clientH);
+  const pd = content.hasPd ? row(0, clientH) : null;
   const header = row(top - headerH, headerH);
   const free = h - (chartH === 0 ? 0 : chartH + 10) - top - footH - gap - ledgerH - stripH;
-  const leastH = leastZonesHeight(room, groups, parts);
+  const leastH = leastZonesHeight(room, groups, content);
   const costsH =
-    showsReads && !isCompact && parts.only === null && free - leastH > px(260, 220) ? px(76, 62) : 0;
-  const zonesH = Math.max(leastH, zonesHeight(room, groups, parts, free - costsH));
+    showsReads && !isCompact && content.only === null && free - leastH > px(260, 220) ? px(76, 62) : 0;
+  const zonesH = Math.max(leastH, zonesHeight(room, groups, content, free - costsH));
   const bands = bandsOf(
     room,
     groups,
     rect(0, top, stageW, zonesH),
     px(isShared ? 32 : 48, 22),
-    parts.hasLocks === true ? px(27, 22) : 18,
+    content.hasLocks === true ? px(27, 22) : 18,
   );
   const ledgerY = top + zonesH + costsH;
   const below = row(ledgerY + ledgerH + stripH + gap, free - zonesH - costsH);
 
   const lanesY = below.y + below.h + px(10, 4) + spareH / 2;
-  const lanes = Array.from({ length: hasSink(parts) ? parts.captures : 0 }, (_, i) =>
+  const lanes = Array.from({ length: hasSink(content) ? content.captures : 0 }, (_, i) =>
     row(lanesY + i * laneH, laneH),
   );
   const rows = {
@@ -439,15 +445,15 @@ function layoutPresent<S>(room: LayoutSpace, groups: readonly Group<S>[], parts:
     bands,
     showsReads,
     readCosts: costsH === 0 ? null : row(top + zonesH, costsH),
-    hasLocks: parts.hasLocks === true,
+    hasLocks: content.hasLocks === true,
     ledger: ledgerH === 0 ? null : rect(0, ledgerY + 4, stageW, ledgerH - 4),
     txnStrip: stripH === 0 ? null : rect(0, ledgerY + ledgerH + 8, stageW, stripH - 8),
     tide: isShared && !hasSubject ? below : null,
     subject: hasSubject ? rect(0, below.y, stageW, below.h) : null,
 
-    choice: parts.hasSwitch ? rect(0, below.y - gap, stageW, gap) : null,
+    choice: content.hasSwitch ? rect(0, below.y - gap, stageW, gap) : null,
     lanes,
-    target: hasSink(parts) ? row(lanesY + lanes.length * laneH + px(12, 4) + spareH / 2, targetH) : null,
+    target: hasSink(content) ? row(lanesY + lanes.length * laneH + px(12, 4) + spareH / 2, targetH) : null,
   };
   return { rows, zonesH: zonesH + costsH + ledgerH + stripH, footH, gap };
 }
@@ -464,22 +470,22 @@ function labelWidth(
 function zonesHeight(
   room: LayoutSpace,
   groups: readonly Group[],
-  parts: StageContentOptions,
+  content: StageContentOptions,
   free: number,
 ): number {
   const { isCrowded, px } = room;
   const count = groups.reduce((sum, { lines }) => sum + lines.length, 0);
-  if (parts.hasSubject)
+  if (content.hasSubject)
     return Math.min(
       free * 0.4,
       free - SUBJECT_LEAST_PX.usual,
-      count * (isCrowded ? px(21, 16) : px(parts.hasLocks === true ? 50 : 36, 28)) + 8,
+      count * (isCrowded ? px(21, 16) : px(content.hasLocks === true ? 50 : 36, 28)) + 8,
     );
   const readersH = groups.reduce((sum, group) => sum + readersHeight(room, group), 0);
-  if (hasResolvedTsView(parts) && parts.only !== 'map')
+  if (hasResolvedTsView(content) && content.only !== 'map')
     return Math.min(
-      free * (parts.hasLocks === true ? 0.45 : 0.61),
-      free - leastTideHeight(parts),
+      free * (content.hasLocks === true ? 0.45 : 0.61),
+      free - leastTideHeight(content),
       count * px(130, 70) + readersH,
     );
   return Math.min(free, count * px(190, 70) + readersH);

@@ -17,7 +17,7 @@ const TAIL_POINTS = 10;
 export interface PaintedArrow {
   readonly arrow: MessageArrow;
   /** Returns the point at a fraction (0 to 1) of the arrow's route. `progress` is the fraction that its head has reached. */
-  readonly at: (share: number) => Point;
+  readonly pointAt: (share: number) => Point;
   readonly progress: number;
   readonly columnW: number;
   readonly isNamed: boolean;
@@ -56,7 +56,7 @@ export function paintMessages(context: PaintContext, arrows: readonly MessageArr
     withOpacity(context, Math.min(1, 2 - arrow.progress), () =>
       paintArrow(context, arrow, route.at, progress, isNamed ? name : ''),
     );
-    painted.push({ arrow, at: route.at, progress, columnW: column.w, isNamed });
+    painted.push({ arrow, pointAt: route.at, progress, columnW: column.w, isNamed });
   }
   return painted;
 }
@@ -105,7 +105,7 @@ function routeOf(
 function paintArrow(
   context: PaintContext,
   arrow: MessageArrow,
-  at: (share: number) => Point,
+  pointAt: (share: number) => Point,
   progress: number,
   name: string,
 ): void {
@@ -117,38 +117,38 @@ function paintArrow(
       : { vote: colours.accent, append: colours.water, heartbeat: colours.ink3 }[kind];
   const usual = Math.max(4, (layout.isCrowded ? 4.5 : 6.5) * layout.unit) * (kind === 'heartbeat' ? 0.75 : 1);
   // Between close rows, an arrowhead must not reach into a cell's text.
-  const size = clamp(Math.abs(at(1).y - at(0).y) / 2, 2.6, usual);
-  const [start, head] = [at(0), at(progress)];
+  const size = clamp(Math.abs(pointAt(1).y - pointAt(0).y) / 2, 2.6, usual);
+  const [start, head] = [pointAt(0), pointAt(progress)];
   const fade = ctx.createLinearGradient(start.x, start.y, head.x, head.y);
   fade.addColorStop(0, /^#\w{6}$/.test(colour) ? `${colour}30` : colour);
   fade.addColorStop(1, colour);
   tracePath(
     context,
-    Array.from({ length: TAIL_POINTS + 1 }, (_, i) => at((progress * i) / TAIL_POINTS)),
+    Array.from({ length: TAIL_POINTS + 1 }, (_, i) => pointAt((progress * i) / TAIL_POINTS)),
   );
   const width = layout.isCrowded ? 1.4 : 2;
   ctx.lineWidth = kind === 'heartbeat' ? 1.1 : width;
   ctx.strokeStyle = fade;
   ctx.stroke();
-  const behind = at(progress - 0.02);
+  const behind = pointAt(progress - 0.02);
   ctx.save();
   ctx.translate(head.x, head.y);
   ctx.rotate(Math.atan2(head.y - behind.y, head.x - behind.x));
   paintHead(context, arrow, size, colour);
   ctx.restore();
   if (arrow.doomed || arrow.waits === true) {
-    const { x, y } = at(1);
+    const { x, y } = pointAt(1);
     paintStop(context, { x, y: y + Math.sign(y - start.y) * 2.2 * size }, size * 0.7, arrow.doomed);
   } else if (arrow.refused === true) {
     // Draw a bar at the end of a refused message's arrow: the message arrives, and is rejected.
-    const { x, y } = at(1);
+    const { x, y } = pointAt(1);
     horizontalLine(context, x - 1.6 * usual, x + 1.6 * usual, y, { colour, width: 3 });
   }
   if (name === '') return;
-  const lettering = { colour, weight: 600, halo: colours.sea };
-  const fits = head.x + 2 * size + penTextWidth(context, name, lettering) < layout.header.x + layout.header.w;
-  drawText(context, name, head.x + (fits ? 2 : -2) * size, at(0.5).y, {
-    ...lettering,
+  const textStyle = { colour, weight: 600, halo: colours.sea };
+  const fits = head.x + 2 * size + penTextWidth(context, name, textStyle) < layout.header.x + layout.header.w;
+  drawText(context, name, head.x + (fits ? 2 : -2) * size, pointAt(0.5).y, {
+    ...textStyle,
     align: fits ? 'left' : 'right',
   });
 }

@@ -83,18 +83,18 @@ export function paintFollowedWrite(context: PaintContext, tideY: number | null):
     if (has(line === leader ? followed.stampedAt : followed.committedAt))
       drawDot(context, { x, y: middle(line) }, 4.5, colours.accent, colours.panel);
   if (tideY !== null && has(followed.answeredAt))
-    paintSunk(context, { x, y: tideY }, has(followed.resolvedAt));
+    paintFollowedWriteDot(context, { x, y: tideY }, has(followed.resolvedAt));
 }
 
 /** Paints the followed write as a dot in the resolved-ts view (tide). The dot is hollow until the resolved ts has passed the write. */
-function paintSunk(context: PaintContext, at: Point, isResolved: boolean): void {
+function paintFollowedWriteDot(context: PaintContext, point: Point, isResolved: boolean): void {
   const { accent, accentSoft, panel } = context.colours;
-  drawDot(context, at, 10, accentSoft);
-  if (isResolved) drawDot(context, at, 5, accent, panel);
-  else drawDot(context, at, 5, panel, accent);
+  drawDot(context, point, 10, accentSoft);
+  if (isResolved) drawDot(context, point, 5, accent, panel);
+  else drawDot(context, point, 5, panel, accent);
   // A test write gets no label, which would cross the line that marks a split.
   if (!context.layout.isCompact && context.narrative.followed?.isTest !== true)
-    drawText(context, say.story.stage.hereNow, at.x + 15, at.y + 8, { colour: accent, weight: 600 });
+    drawText(context, say.story.stage.hereNow, point.x + 15, point.y + 8, { colour: accent, weight: 600 });
 }
 
 export function paintArrowhead(

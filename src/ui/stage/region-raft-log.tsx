@@ -41,8 +41,8 @@ export function RegionRaftLog({
   return (
     <>
       {indexes.map((index, i) => {
-        const told = log.told.findLast((each) => each.index === index);
-        const title = told && words.toldAt(formatWrite(told), formatTimeToMs(told.at));
+        const acked = log.acked.findLast((each) => each.index === index);
+        const title = acked && words.toldAt(formatWrite(acked), formatTimeToMs(acked.at));
         return (
           <span
             key={index}
@@ -55,7 +55,7 @@ export function RegionRaftLog({
             })}
           >
             <span className="num">{index}</span>
-            {told !== undefined && (
+            {acked !== undefined && (
               <b data-mark="told">
                 <CircleCheck size={13} strokeWidth={2.6} />
                 {slotW >= 100 && <span aria-hidden="true">{words.told}</span>}

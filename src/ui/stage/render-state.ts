@@ -33,7 +33,7 @@ export interface StageRenderState extends StoryViewContents {
   readonly hasDetail: boolean;
 }
 
-export interface TxnRenderState extends Pick<TxnDrawOptions, 'lives' | 'followed' | 'names'> {
+export interface TxnRenderState extends Pick<TxnDrawOptions, 'timelines' | 'followed' | 'names'> {
   readonly drawn: readonly DrawnTxn[];
   /** For each replica's cell, the x ranges that the transactions' locks cover. */
   readonly taken: ReadonlyMap<EntityRef, readonly (readonly [number, number])[]>;

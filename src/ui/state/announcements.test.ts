@@ -49,8 +49,8 @@ describe('news', () => {
     const held: Frame = { ...START, checks: [check] };
     const outcome = outcomeWith({ result: 'broken', safety: { judged: 1, violated: ['c'], noticed: [] } });
     const broken: Frame = { ...LATER, checks: [{ ...check, violations: 1 }], run: 'violated', outcome };
-    const news = announcementsBetween({ frame: held, marks: [] }, { frame: broken, marks: [] });
-    expect(news).toEqual([
+    const announcements = announcementsBetween({ frame: held, marks: [] }, { frame: broken, marks: [] });
+    expect(announcements).toEqual([
       { weight: 'urgent', words: 'Violated: Leaders are single.' },
       { weight: 'major', words: 'The run has ended: Guarantee broken.' },
     ]);

@@ -38,8 +38,8 @@ export function joinAnnouncements(waiting: readonly Announcement[]): string {
   const isMinor = ({ weight }: Announcement) => weight === 'minor';
   const ranked = [...waiting.filter(isMinor), ...waiting.filter((one) => !isMinor(one))];
   const left = ranked.length > TOLD_MAX + 1 ? ranked.slice(0, -TOLD_MAX) : [];
-  const told = waiting.filter((one) => !left.includes(one)).map(({ words }) => words);
-  return [...told, ...(left.length === 0 ? [] : [say.live.more(left.length)])].join(' ');
+  const sentences = waiting.filter((one) => !left.includes(one)).map(({ words }) => words);
+  return [...sentences, ...(left.length === 0 ? [] : [say.live.more(left.length)])].join(' ');
 }
 
 function violations(before: Frame, after: Frame): Announcement[] {
@@ -79,8 +79,8 @@ function verdict(before: Frame, after: Frame): Announcement[] {
   return [{ weight: 'major', words: say.live.ended(resultLabel(after.outcome)) }];
 }
 
-function few(news: readonly Announcement[], rest: (count: number) => string): Announcement[] {
-  const left = news.length - TOLD_MAX;
-  if (left <= 1) return [...news];
-  return [...news.slice(0, TOLD_MAX), { weight: 'minor', words: rest(left) }];
+function few(announcements: readonly Announcement[], rest: (count: number) => string): Announcement[] {
+  const left = announcements.length - TOLD_MAX;
+  if (left <= 1) return [...announcements];
+  return [...announcements.slice(0, TOLD_MAX), { weight: 'minor', words: rest(left) }];
 }

@@ -68,13 +68,13 @@ export class Controller {
   private readonly turns: RequestQueue;
   private nextToast = 1;
 
-  constructor(private readonly parts: RunServices) {
-    this.store = parts.store;
-    this.engine = parts.engine;
-    this.turns = new RequestQueue(parts.crashed, (working) => {
+  constructor(private readonly services: RunServices) {
+    this.store = services.store;
+    this.engine = services.engine;
+    this.turns = new RequestQueue(services.crashed, (working) => {
       if (working !== this.store.getState().working) this.store.setState({ working });
     });
-    this.run = new Run(parts, this.turns);
+    this.run = new Run(services, this.turns);
   }
 
   /* ---- opening ---------------------------------------------------------------------------------------- */
@@ -86,12 +86,12 @@ export class Controller {
     origin: LinkOrigin = UNKNOWN_LINK_ORIGIN,
   ): Promise<Result<LoadReply>> {
     this.stop();
-    const loaded = this.replace(async (turn) => {
+    const loaded = this.replace(async (request) => {
       const isContinued = history !== undefined && isDeepEqual(history.present.document, scenario);
       const own = isContinued
         ? history
         : historyOf(scenario, await fetchOriginalScenario(scenario, view.clicks));
-      return this.open(turn, {
+      return this.open(request, {
         ...view,
         scenario,
         original: own.present.original,
@@ -104,31 +104,36 @@ export class Controller {
   }
 
   /** Queues a request that ends at a moment of its own, and so interrupts the seek before it. If it fails, that seek is finished instead. */
-  private async replace<T, E>(request: (turn: QueuedRequest) => Promise<Result<T, E>>) {
-    const orFinishSeek = async (turn: QueuedRequest) => {
-      const done = await request(turn);
-      if (!done.ok && this.store.getState().phase === 'ready') await this.run.travel(turn, this.run.moment);
+  private async replace<T, E>(request: (queued: QueuedRequest) => Promise<Result<T, E>>) {
+    const orFinishSeek = async (queued: QueuedRequest) => {
+      const done = await request(queued);
+      if (!done.ok && this.store.getState().phase === 'ready') await this.run.travel(queued, this.run.moment);
       return done;
     };
     return orStopped(await this.turns.take(orFinishSeek, { overtakes: true }));
   }
 
-  private async open(turn: QueuedRequest, opening: OpenRunRequest): Promise<Result<LoadReply>> {
+  private async open(request: QueuedRequest, opening: OpenRunRequest): Promise<Result<LoadReply>> {
     const { scenario, at, origin = UNKNOWN_LINK_ORIGIN } = opening;
     const to = Math.min(at ?? 0, interactiveEndTime(scenario));
     this.store.setState({ opening: { scenario, to } });
-    const loaded = await this.engine.load(scenario, origin.print, traceKindsToKeep(scenario), at ?? 0);
+    const loaded = await this.engine.load(
+      scenario,
+      origin.linkFingerprint,
+      traceKindsToKeep(scenario),
+      at ?? 0,
+    );
     if (!loaded.ok) {
       this.store.setState({ opening: null });
       return loaded;
     }
     // The worker gets a head start while the page mounts its panes. The seek below reports a crash.
-    if (turn.overtakenBy === null) this.engine.advance(to, BUDGET_OPENING_MS).catch(() => undefined);
+    if (request.overtakenBy === null) this.engine.advance(to, BUDGET_OPENING_MS).catch(() => undefined);
     this.run.close();
     this.store.setState((state) => stateWithOpenedRun(state, opening, loaded.value));
-    this.run = new Run(this.parts, this.turns, this.run.nextSpare);
+    this.run = new Run(this.services, this.turns, this.run.nextSpare);
     this.run.store.setState({ pendingSeek: { from: 0, to, at: 0 } });
-    await this.run.travel(turn, to);
+    await this.run.travel(request, to);
     return loaded;
   }
 
@@ -210,7 +215,10 @@ export class Controller {
 
   private async seekTo(target: () => SimTime): Promise<void> {
     this.store.setState({ inspectionBefore: null });
-    await this.turns.take((turn) => this.run.travel(turn, target()), { overtakes: true, isTravelling: true });
+    await this.turns.take((request) => this.run.travel(request, target()), {
+      overtakes: true,
+      isTravelling: true,
+    });
   }
 
   /** Advances by one event, message or tick, or to the next event that concerns the selection. */
@@ -248,9 +256,9 @@ export class Controller {
 
   /** Seeks to the time that `find` returns. `find` may move the engine's cursor while it searches, which the page does not show. */
   async seekFound(find: (engine: EngineCalls) => Promise<SimTime | null>): Promise<boolean> {
-    const found = await this.takeStep(async (turn) => {
+    const found = await this.takeStep(async (request) => {
       const at = await find(this.engine);
-      await this.run.travel(turn, at ?? this.run.moment);
+      await this.run.travel(request, at ?? this.run.moment);
       return at;
     });
     return found !== null;
@@ -261,7 +269,7 @@ export class Controller {
    * ends the search.
    */
   async runUntil(condition: RunCondition): Promise<Result<string>> {
-    const met = this.takeStep(async (turn): Promise<Result<string>> => {
+    const met = this.takeStep(async (request): Promise<Result<string>> => {
       this.store.setState({ waiting: condition });
       try {
         do {
@@ -270,7 +278,7 @@ export class Controller {
           if (moved.met !== null) return ok(moved.met);
           // Ask the engine whether the run is over: even at its last moment, events may still be due.
           if (moved.frame.run !== 'running') return fail(say.until.never);
-        } while (!turn.isStopped && this.turns.length === 1 && !this.store.getState().playing);
+        } while (!request.isStopped && this.turns.length === 1 && !this.store.getState().playing);
         return fail(say.until.stopped);
       } finally {
         this.run.arrive();
@@ -280,11 +288,11 @@ export class Controller {
   }
 
   /** Queues a single step. The run is paused, and the inspector then shows what the step has changed. */
-  private takeStep<T>(step: (turn: QueuedRequest) => Promise<T>): Promise<T | null> {
+  private takeStep<T>(step: (request: QueuedRequest) => Promise<T>): Promise<T | null> {
     this.store.setState(PAUSED);
-    const request = (turn: QueuedRequest) => {
+    const request = (queued: QueuedRequest) => {
       this.keepInspection();
-      return step(turn);
+      return step(queued);
     };
     return this.turns.take(request, { isTravelling: true });
   }
@@ -364,11 +372,11 @@ export class Controller {
     });
     // The request below reports a crash of the plan.
     this.recorded = recorded.catch(() => undefined);
-    return this.replace(async (turn): Promise<Result<true, RefusalReason>> => {
+    return this.replace(async (request): Promise<Result<true, RefusalReason>> => {
       const change = await recorded;
       if (!change.ok) return change;
       const { history, before, moment } = change.value;
-      const shown = await this.show(turn, history.present, moment?.(this.run.moment) ?? this.run.moment);
+      const shown = await this.show(request, history.present, moment?.(this.run.moment) ?? this.run.moment);
       if (shown.ok) return ok(true);
       if (this.store.getState().history === history)
         this.record(history, { history: before, names: [WHOLE_DOCUMENT] });
@@ -388,7 +396,7 @@ export class Controller {
 
   /** Brings the engine to a version at the time `at`. Other commands or captions keep what was computed before them; anything else needs a new run. */
   private async show(
-    turn: QueuedRequest,
+    request: QueuedRequest,
     version: Version,
     at: SimTime,
   ): Promise<Result<unknown, RefusalReason>> {
@@ -396,7 +404,7 @@ export class Controller {
     const { title, shows, beats, commands } = document;
     const state = this.store.getState();
     if (!isDeepEqual({ ...state.scenario, title, shows, beats, commands }, document))
-      return this.open(turn, requestToRebuild(state, version, at));
+      return this.open(request, requestToRebuild(state, version, at));
     if (!isDeepEqual(commands, state.commands)) {
       const rewritten = await this.engine.rewrite(commands);
       if (!rewritten.ok) return rewritten;
@@ -408,7 +416,7 @@ export class Controller {
     }
     // Copy the command list, so that everything derived from it is computed again: other commands count as the user's now.
     if (original !== state.original) this.store.setState({ original, commands: [...commands] });
-    await this.run.travel(turn, at);
+    await this.run.travel(request, at);
     return ok(true);
   }
 
@@ -509,7 +517,7 @@ export class Controller {
 
   /** Resolves when nothing is being asked of the engine. A large run that is playing is never idle, so during playback the wait is bounded. */
   async idle(): Promise<void> {
-    const { host } = this.parts;
+    const { host } = this.services;
     const patientUntil = host.now() + IDLE_WAIT_MS;
     for (;;) {
       while (this.turns.length > 0) await this.turns.settled();

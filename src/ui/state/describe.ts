@@ -19,10 +19,10 @@ export interface EntityDescription {
 /** Describes the faults on a network link; '' if it has none. */
 export function linkFaultText({ cut, addUs, lossPpm }: Pick<LinkRow, 'cut' | 'addUs' | 'lossPpm'>): string {
   if (cut) return say.map.linkCut;
-  const troubles: string[] = [];
-  if (addUs > 0) troubles.push(say.map.linkSlow(formatDuration(addUs)));
-  if (lossPpm > 0) troubles.push(say.map.linkLossy(lossPpm / 10_000));
-  return troubles.join(', ');
+  const problems: string[] = [];
+  if (addUs > 0) problems.push(say.map.linkSlow(formatDuration(addUs)));
+  if (lossPpm > 0) problems.push(say.map.linkLossy(lossPpm / 10_000));
+  return problems.join(', ');
 }
 
 export function peerRole(peer: PeerRow): string {

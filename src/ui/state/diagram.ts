@@ -40,14 +40,14 @@ export async function fetchSpaceTimeDiagram(
   let firstWithAny: SpaceTimeDiagramData | null = null;
   let withinOneNode: TimeRange | null = null;
   for (const spanUs of DIAGRAM_TIME_SPANS_US.filter((us) => us >= LEAST_US.paused)) {
-    const piece = await around(spanUs);
-    if (piece.cut || hasPointedMessage(piece, state)) return piece;
+    const data = await around(spanUs);
+    if (data.cut || hasPointedMessage(data, state)) return data;
     if (isAboutBarriers) {
-      const way = lastBarrierIn(piece, cursor, /^stream\.barrier$/);
+      const way = lastBarrierIn(data, cursor, /^stream\.barrier$/);
       if (way !== null) return engine.spaceTime(way.from, way.to, region);
-      withinOneNode ??= lastBarrierIn(piece, cursor, INJECTS);
-    } else if (hasRaftExchange(piece, region, cursor)) return piece;
-    if (messagesOf(piece).some(({ dueAt }) => dueAt <= cursor)) firstWithAny ??= piece;
+      withinOneNode ??= lastBarrierIn(data, cursor, INJECTS);
+    } else if (hasRaftExchange(data, region, cursor)) return data;
+    if (messagesOf(data).some(({ dueAt }) => dueAt <= cursor)) firstWithAny ??= data;
   }
   if (withinOneNode !== null) return engine.spaceTime(withinOneNode.from, withinOneNode.to, region);
   return firstWithAny ?? around(LEAST_US.paused);
@@ -61,8 +61,10 @@ function messagesOf({ items, pending }: SpaceTimeDiagramData): SpaceTimeMessage[
  * Returns the time, with a margin, from injection to collection of the last barrier that a message with a `hop` label brought to a compute
  * node; null if there is no such barrier.
  */
-function lastBarrierIn(piece: SpaceTimeDiagramData, cursor: SimTime, hop: RegExp): TimeRange | null {
-  const arrived = messagesOf(piece).filter(({ sentAt, dueAt }) => piece.from <= sentAt && dueAt <= cursor);
+function lastBarrierIn(diagram: SpaceTimeDiagramData, cursor: SimTime, hop: RegExp): TimeRange | null {
+  const arrived = messagesOf(diagram).filter(
+    ({ sentAt, dueAt }) => diagram.from <= sentAt && dueAt <= cursor,
+  );
   const labelled = (pattern: RegExp) => arrived.filter(({ label }) => pattern.test(label));
   const [injects, collects] = [labelled(INJECTS), labelled(COLLECTS)];
   for (const message of labelled(hop).toReversed()) {
@@ -78,18 +80,18 @@ function lastBarrierIn(piece: SpaceTimeDiagramData, cursor: SimTime, hop: RegExp
 }
 
 /** True if the time range contains the selected message, or a message that arrives at the playhead. */
-function hasPointedMessage(piece: SpaceTimeDiagramData, { cursor, selection }: UiState): boolean {
-  return messagesOf(piece).some(({ seq, dueAt }) => seq === messageOfRef(selection) || dueAt === cursor);
+function hasPointedMessage(diagram: SpaceTimeDiagramData, { cursor, selection }: UiState): boolean {
+  return messagesOf(diagram).some(({ seq, dueAt }) => seq === messageOfRef(selection) || dueAt === cursor);
 }
 
 /** True if the time range contains a Raft message between upstream stores from start to end. */
-function hasRaftExchange(piece: SpaceTimeDiagramData, region: RegionId, cursor: SimTime): boolean {
-  return messagesOf(piece).some((message) => {
+function hasRaftExchange(diagram: SpaceTimeDiagramData, region: RegionId, cursor: SimTime): boolean {
+  return messagesOf(diagram).some((message) => {
     const isRaft = message.family === 'raft' && clusterOf(message.from) === 'upstream';
     return (
       isRaft &&
       (region === 0 || message.region === region) &&
-      message.sentAt >= piece.from &&
+      message.sentAt >= diagram.from &&
       message.dueAt <= cursor
     );
   });

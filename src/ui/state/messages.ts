@@ -48,8 +48,8 @@ export function openMessageArrowPopover(controller: Controller, { key, message }
 /** Opens the popover of the next or previous message arrow in the cluster diagram. Returns false if no arrow is drawn. */
 export function openAdjacentArrow(controller: Controller, by: 1 | -1): boolean {
   const { arrows, openArrow: open } = controller.store.getState();
-  const at = arrows.findIndex(({ key }) => key === open);
-  const next = arrows.at(at < 0 ? Math.min(0, by) : (at + by) % arrows.length);
+  const index = arrows.findIndex(({ key }) => key === open);
+  const next = arrows.at(index < 0 ? Math.min(0, by) : (index + by) % arrows.length);
   if (next !== undefined) openMessageArrowPopover(controller, next);
   return next !== undefined;
 }
@@ -64,9 +64,9 @@ export function adjacentMessage(
   const rows = frame.flights
     .filter((row) => !familiesOff.includes(row.family))
     .toSorted((a, b) => a.dueAt - b.dueAt || a.id - b.id);
-  const at = rows.findIndex((row) => refTo.message(row.id) === selection);
+  const index = rows.findIndex((row) => refTo.message(row.id) === selection);
   const first = by === 1 ? 0 : rows.length - 1;
-  const next = at < 0 ? first : (at + by + rows.length) % rows.length;
+  const next = index < 0 ? first : (index + by + rows.length) % rows.length;
   const row = rows[next];
   return row === undefined ? null : refTo.message(row.id);
 }

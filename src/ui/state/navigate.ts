@@ -15,14 +15,19 @@ export function openBuilder(
   from: BuilderStartingPoint,
   moment = Math.max(BUILDER_MOMENT_US, Math.floor(store.getState().cursor)),
 ): void {
-  store.setState({ screen: { kind: 'builder', from, moment }, dialog: null, huntLeft: null, lesson: null });
+  store.setState({
+    screen: { kind: 'builder', from, moment },
+    dialog: null,
+    openedFromHunt: null,
+    lesson: null,
+  });
 }
 
 export function openLayoutComparison(store: UiStore, request: LayoutsRequest | null = null): void {
   store.setState({
     screen: { kind: 'layouts', request },
     dialog: null,
-    huntLeft: null,
+    openedFromHunt: null,
     lesson: null,
   });
 }

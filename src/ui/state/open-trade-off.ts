@@ -4,14 +4,14 @@ import type { TradeOffState, TradeOffServices } from './trade-off.ts';
 
 /** Opens the trade-off plot for the current scenario. Resolves when the run of its first point is shown. */
 export async function openTradeOffPlot(
-  parts: TradeOffServices,
+  services: TradeOffServices,
   { vary = '', point, at = null }: Partial<Viewpoint> = {},
 ): Promise<void> {
-  const { store, controller } = parts;
+  const { store, controller } = services;
   const asked: TradeOffState = { runner: null, plan: null, answers: [], chosen: null, sentence: '' };
   store.setState({ ...PAUSED, tradeOff: asked });
   const [{ TradeOffRunner }] = await Promise.all([import('./trade-off-runner.ts'), controller.settled()]);
   const { tradeOff, history } = store.getState();
   if (tradeOff === asked && history !== null)
-    await new TradeOffRunner(parts, history.present).begin(vary, point, at);
+    await new TradeOffRunner(services, history.present).begin(vary, point, at);
 }

@@ -52,30 +52,30 @@ export class Playback {
   /** True if the last advance spent its time budget before it reached its target. */
   private isBehind = false;
 
-  constructor(private readonly parts: Parts) {
-    parts.store.subscribe((state) => (isPlaybackAdvancing(state) ? this.start() : this.stop()));
-    parts.store.signal.addEventListener('abort', () => this.stop());
+  constructor(private readonly services: Parts) {
+    services.store.subscribe((state) => (isPlaybackAdvancing(state) ? this.start() : this.stop()));
+    services.store.signal.addEventListener('abort', () => this.stop());
   }
 
   /** Restarts the playback clock, so that time spent paused or on a request is not made up for. */
   restartClock(): void {
-    this.lastTick = this.parts.host.now();
-    this.parts.publisher.forgetRate();
+    this.lastTick = this.services.host.now();
+    this.services.publisher.forgetRate();
   }
 
   private start(): void {
     if (this.frameRequest !== null) return;
     this.restartClock();
-    this.frameRequest = this.parts.host.requestFrame(this.onFrame);
+    this.frameRequest = this.services.host.requestFrame(this.onFrame);
   }
 
   private stop(): void {
-    if (this.frameRequest !== null) this.parts.host.cancelFrame(this.frameRequest);
+    if (this.frameRequest !== null) this.services.host.cancelFrame(this.frameRequest);
     this.frameRequest = null;
   }
 
   private readonly onFrame = (): void => {
-    const { store, host, turns } = this.parts;
+    const { store, host, turns } = this.services;
     this.frameRequest = host.requestFrame(this.onFrame);
     const { frame, cursor, rate, pace, untilUs } = store.getState();
     // While the engine is busy, elapsed time accumulates, and the next advance catches up.
@@ -103,14 +103,14 @@ export class Playback {
 
   /** Lets React and the panes' queries follow the playhead, each at its own throttled rate. */
   private follow(): void {
-    const { publisher, story, questions } = this.parts;
+    const { publisher, story, questions } = this.services;
     publisher.show(false);
     story.refreshSometimes();
     questions.refreshSometimes();
   }
 
   private async advanceTo(target: SimTime, isRecording: boolean): Promise<void> {
-    const { engine, store, turns, publisher, crashed } = this.parts;
+    const { engine, store, turns, publisher, crashed } = this.services;
     this.isAdvancing = true;
     try {
       const { watch } = this;

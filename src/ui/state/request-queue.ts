@@ -33,17 +33,17 @@ export class RequestQueue {
 
   /** Carries out a request after all earlier ones. Null if it crashed. */
   async take<T>(
-    request: (turn: QueuedRequest) => Promise<T>,
+    request: (queued: QueuedRequest) => Promise<T>,
     { overtakes = false, isTravelling = false } = {},
   ): Promise<T | null> {
-    const turn: QueuedRequest = { isTravelling, isStopped: false, overtakenBy: null };
+    const queued: QueuedRequest = { isTravelling, isStopped: false, overtakenBy: null };
     const before = this.queue.at(-1);
-    this.queue.push(turn);
+    this.queue.push(queued);
     if (before === undefined) this.timer = setTimeout(() => this.working(true), LONG_MS);
-    const done = this.last.then(() => this.carryOut(request, turn));
+    const done = this.last.then(() => this.carryOut(request, queued));
     this.last = done;
     // The caller of an interrupted request also waits for the request that interrupted it, so that the page has arrived somewhere.
-    const shown = done.then(() => turn.overtakenBy);
+    const shown = done.then(() => queued.overtakenBy);
     if (overtakes && before !== undefined) before.overtakenBy = shown;
     await shown;
     return done;
@@ -55,7 +55,7 @@ export class RequestQueue {
   }
 
   stopAll(): void {
-    for (const turn of this.queue) turn.isStopped = true;
+    for (const request of this.queue) request.isStopped = true;
   }
 
   /** Resolves when the requests made so far are over. */
@@ -64,11 +64,11 @@ export class RequestQueue {
   }
 
   private async carryOut<T>(
-    request: (turn: QueuedRequest) => Promise<T>,
-    turn: QueuedRequest,
+    request: (queued: QueuedRequest) => Promise<T>,
+    entry: QueuedRequest,
   ): Promise<T | null> {
     try {
-      return await request(turn);
+      return await request(entry);
     } catch (error) {
       this.crashed(error);
       return null;

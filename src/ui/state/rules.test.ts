@@ -21,10 +21,10 @@ const VIOLATION: TimeAxisMark = { at: 1, kind: 'violation', says: '', command: n
 function offered(
   changes: Partial<ScenarioDoc>,
   marks: readonly TimeAxisMark[] = [],
-  ruleLeft: string | null = null,
+  openedFromRule: string | null = null,
 ) {
   const scenario = { ...STORY, ...changes };
-  return ruleToExplain({ scenario, commands: scenario.commands, marks, ruleLeft, shown: null });
+  return ruleToExplain({ scenario, commands: scenario.commands, marks, openedFromRule, shown: null });
 }
 
 test('a run that a card has opened leads back to its rule only while that is off', () => {

@@ -20,10 +20,10 @@ export function safetyRuleOfStory(story: string): RuleSpec | null {
  */
 export function ruleToExplain({
   scenario,
-  ruleLeft,
+  openedFromRule,
   commands,
   ...run
-}: Pick<UiState, 'scenario' | 'ruleLeft' | 'commands' | 'marks' | 'shown'>): string | null {
+}: Pick<UiState, 'scenario' | 'openedFromRule' | 'commands' | 'marks' | 'shown'>): string | null {
   if (scenario === null) return null;
   const story = libraryDoc(scenario.id);
   const switched = scenario.rules.off.filter((id) => story?.rules.off.includes(id) !== true);
@@ -31,7 +31,7 @@ export function ruleToExplain({
   const isStory = isDeepEqual({ ...scenario, commands, rules: story?.rules }, story);
   const isKnown = own !== null && isShownBy(own, scenario.id) && (isStory || !runHasFindings(run));
   const found = runHasFindings(run) || switched.length > 0 ? EXPLAIN_ANY_VIOLATION : null;
-  return ruleRunWasOpenedFrom({ scenario, ruleLeft }) ?? (isKnown ? own.id : found);
+  return ruleRunWasOpenedFrom({ scenario, openedFromRule }) ?? (isKnown ? own.id : found);
 }
 
 /** True if the run has a violation or another finding, as far as it has been computed. */
@@ -44,9 +44,11 @@ export function runHasFindings({ marks, shown }: Pick<UiState, 'marks' | 'shown'
 /** Returns the safety rule from whose explanation this run was opened; null if there is none, or the user has switched the rule back on. */
 export function ruleRunWasOpenedFrom({
   scenario,
-  ruleLeft,
-}: Pick<UiState, 'scenario' | 'ruleLeft'>): string | null {
-  return scenario === null || ruleLeft === null || ruleHolds(scenario.rules, ruleLeft) ? null : ruleLeft;
+  openedFromRule,
+}: Pick<UiState, 'scenario' | 'openedFromRule'>): string | null {
+  return scenario === null || openedFromRule === null || ruleHolds(scenario.rules, openedFromRule)
+    ? null
+    : openedFromRule;
 }
 
 /** Returns the safety rule with this id, if some check detects its absence; else null. */

@@ -55,21 +55,21 @@ export class Run {
   private preparations = 0;
 
   constructor(
-    private readonly parts: RunServices,
+    private readonly services: RunServices,
     turns: RequestQueue,
     spare: SpareEngine | null = null,
   ) {
-    const { engine, host, crashed } = parts;
-    const store = storeScopedToSignal(this.lifetime.signal, parts.store);
+    const { engine, host, crashed } = services;
+    const store = storeScopedToSignal(this.lifetime.signal, services.store);
     const publisher = new FramePublisher(store, host);
     const questions = new PaneQueries(engine, store, () => host.now(), crashed);
     const story = new StoryTracker(engine, store, () => host.now(), crashed);
-    const baseline = new BaselineTracker({ ...parts, store }, spare);
+    const baseline = new BaselineTracker({ ...services, store }, spare);
     this.store = store;
     this.publisher = publisher;
     this.questions = questions;
     this.story = story;
-    this.playback = new Playback({ ...parts, store, turns, publisher, questions, story });
+    this.playback = new Playback({ ...services, store, turns, publisher, questions, story });
     store.subscribe((state, before) => {
       const hasPaused = before.playing && !state.playing;
       if (hasPaused) publisher.show(true);
@@ -94,19 +94,19 @@ export class Run {
   }
 
   /** Seeks to `at`. Time that is not computed yet is computed in chunks, so that the page shows progress and the seek can be interrupted. */
-  async travel(turn: QueuedRequest, at: SimTime): Promise<void> {
-    const { engine } = this.parts;
+  async travel(request: QueuedRequest, at: SimTime): Promise<void> {
+    const { engine } = this.services;
     const to = Math.round(Math.min(Math.max(0, at), this.store.getState().untilUs));
     const isThere = ({ frame }: AdvanceReply) => frame.at >= to || frame.run !== 'running';
-    const isOvertaken = () => turn.overtakenBy !== null;
+    const isOvertaken = () => request.overtakenBy !== null;
     this.destination = to;
     if (isOvertaken()) return;
-    turn.isTravelling = true;
+    request.isTravelling = true;
     let moved = await engine.seek(to, BUDGET_SEEK_MS);
     const from = moved.frame.at;
     while (!isThere(moved)) {
       if (isOvertaken()) return;
-      if (turn.isStopped) break;
+      if (request.isStopped) break;
       // Request the next chunk first, so that the worker computes while the page draws.
       const next = engine.advance(to, BUDGET_SEEK_CHUNK_MS);
       this.store.setState({ pendingSeek: { from, to, at: moved.frame.at } });
@@ -118,8 +118,8 @@ export class Run {
 
   /** Looks ahead for the times of the captions, up to `until`. Resolves to null if the engine has crashed. */
   findCaptions(until: SimTime, budgetMs: number): Promise<CaptionTimes | null> {
-    return this.parts.engine.findCaptions(until, budgetMs).catch((error: unknown) => {
-      this.parts.crashed(error);
+    return this.services.engine.findCaptions(until, budgetMs).catch((error: unknown) => {
+      this.services.crashed(error);
       return null;
     });
   }
@@ -131,14 +131,14 @@ export class Run {
     isWanted: () => boolean,
     baseline: ScenarioDoc | null = null,
   ): Promise<void> {
-    const { engine, crashed } = this.parts;
+    const { engine, crashed } = this.services;
     const mine = ++this.preparations;
     const isOpen = () => !this.store.signal.aborted && this.store.getState().opening === null;
     const work = async (portion: () => Promise<boolean>) => {
       while (mine === this.preparations && isOpen() && isWanted()) if (await portion()) return;
     };
     if (baseline !== null && isOpen())
-      this.nextSpare ??= this.parts.startSpareEngine(new AbortController().signal);
+      this.nextSpare ??= this.services.startSpareEngine(new AbortController().signal);
     const spare = this.nextSpare;
     await Promise.all([
       work(() => engine.prepare(scenario, traceKindsToKeep(scenario), at, BUDGET_PREPARE_MS)).catch(crashed),

@@ -39,7 +39,7 @@ export function shownOf(state: UiState): Shown | null {
   const { document, original } = history.present;
   const viewpoint = { ...viewStateForLink(state), ...tradeOff?.runner?.viewpoint };
   const runAddress = (view: Partial<Viewpoint>, scenario = document) =>
-    ({ kind: 'run', scenario, viewpoint: { ...viewpoint, ...view }, print: null }) as const;
+    ({ kind: 'run', scenario, viewpoint: { ...viewpoint, ...view }, linkFingerprint: null }) as const;
   if (screen.kind === 'hunt')
     return { address: addressOfHunt(screen.request) ?? runAddress({ opens: 'hunt' }), run: null };
   const isInEngine =
@@ -67,7 +67,7 @@ export function isDocumentShown(state: UiState): boolean {
 
 /** Returns the link to what the screen shows, from `#` on. It has the run's fingerprint if the engine knows it. */
 export async function linkToShown(
-  engine: Pick<EngineCalls, 'print'>,
+  engine: Pick<EngineCalls, 'linkFingerprint'>,
   state: UiState,
 ): Promise<Result<string>> {
   const { address, run } = shownOf(state) ?? {};
@@ -75,7 +75,9 @@ export async function linkToShown(
   const isOwn = address.kind === 'run' && address.scenario === state.history.present.document;
   // A crashed engine gives no fingerprint, but the link must still be made.
   const printing =
-    isOwn && run?.isInEngine === true && engine.print(address.viewpoint.at ?? state.newest).catch(() => null);
+    isOwn &&
+    run?.isInEngine === true &&
+    engine.linkFingerprint(address.viewpoint.at ?? state.newest).catch(() => null);
   const { writeAddress } = await import('../../scenario/link/address.ts');
   if (address.kind === 'layouts') {
     const request =
@@ -84,7 +86,7 @@ export async function linkToShown(
   }
   if (!isOwn) return writeAddress(address);
   const viewpoint = { clicks: clicksOf(state.history.present), ...address.viewpoint };
-  return writeAddress({ ...address, viewpoint, print: printing === false ? null : await printing });
+  return writeAddress({ ...address, viewpoint, linkFingerprint: printing === false ? null : await printing });
 }
 
 /** Returns the address of a search for failures; null if it searches the open run. */
@@ -92,5 +94,10 @@ function addressOfHunt(request: HuntRequest): PageAddress | null {
   if (!('scenario' in request)) return { kind: 'hunt', rule: 'rule' in request ? request.rule : null };
   const { scenario, brokenRule } = request;
   if (brokenRule === undefined) return null;
-  return { kind: 'run', scenario, viewpoint: { ...NO_VIEWPOINT, brokenRule, opens: 'hunt' }, print: null };
+  return {
+    kind: 'run',
+    scenario,
+    viewpoint: { ...NO_VIEWPOINT, brokenRule, opens: 'hunt' },
+    linkFingerprint: null,
+  };
 }

@@ -76,15 +76,15 @@ export interface UiState extends RunState {
   readonly brokenRun: { readonly document: ScenarioDoc; readonly at: SimTime } | null;
   readonly tradeOff: TradeOffState | null;
   /** The search for a failing run from which the open run came; else null. */
-  readonly huntLeft: HuntRequest | null;
+  readonly openedFromHunt: HuntRequest | null;
   /** The safety rule from whose "Why it broke" explanation this run was opened; else null. */
-  readonly ruleLeft: string | null;
+  readonly openedFromRule: string | null;
   /** The time at which playback stops, while a demo script plays up to a moment; else null. */
   readonly holdAt: SimTime | null;
 
   readonly dialog: DialogId | null;
   /** The flags by which the variant run differs from the open run, such as `--off R-SORT`. */
-  readonly compared: string;
+  readonly variantFlags: string;
   /** The time up to which the two runs were last compared; null before that. */
   readonly comparedUntil: SimTime | null;
   /** True while the popover that asks for a run-until condition is open. */
@@ -102,11 +102,11 @@ export interface UiState extends RunState {
   readonly reducedMotion: boolean;
   readonly banner: string;
   /** The other release that made the open link, and the same link in that release if the site has it. */
-  readonly sender: { readonly release: string; readonly link: string | null } | null;
+  readonly linkRelease: { readonly release: string; readonly link: string | null } | null;
   /** The site's newest release, while the note that this page is an older release is shown; else null. */
   readonly newerRelease: string | null;
   readonly crash: {
-    readonly trouble: CrashKind;
+    readonly kind: CrashKind;
     readonly error: string;
     readonly link: string;
     readonly keyframeAt: SimTime;
@@ -133,8 +133,8 @@ export const INITIAL_UI_STATE: UiState = {
   pairedRule: null,
   brokenRun: null,
   tradeOff: null,
-  huntLeft: null,
-  ruleLeft: null,
+  openedFromHunt: null,
+  openedFromRule: null,
   holdAt: null,
   lesson: null,
   heatBy: 'writes',
@@ -142,7 +142,7 @@ export const INITIAL_UI_STATE: UiState = {
   diagram: { spanUs: null, showsPd: false, hidden: [] },
   logFilter: { family: '', text: '', showsAll: false },
   dialog: null,
-  compared: '',
+  variantFlags: '',
   comparedUntil: null,
   untilOpen: false,
   paletteOpen: false,
@@ -154,7 +154,7 @@ export const INITIAL_UI_STATE: UiState = {
   theme: 'light',
   reducedMotion: false,
   banner: '',
-  sender: null,
+  linkRelease: null,
   newerRelease: null,
   crash: null,
 };

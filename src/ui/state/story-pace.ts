@@ -34,9 +34,9 @@ function stepPace(state: UiState, episodes: readonly CommandEpisode[]): readonly
   const stop = next === undefined ? [] : [{ from: next, to: next, rate }];
   if (skipped) return stop;
   const undo = undoSlowMotion(frame?.undo);
-  const told = narrate(state, frame, episode === null ? (followed?.write.at ?? 0) : cursor);
-  if (countUserClicksInEpisode(episode) > 1 && !hasStepsOfWrite(told)) return [...stop, ...undo];
-  const slow = [...slowMotionForSteps(told.stepsFrom, told.steps, rate), ...undo];
+  const description = narrate(state, frame, episode === null ? (followed?.write.at ?? 0) : cursor);
+  if (countUserClicksInEpisode(episode) > 1 && !hasStepsOfWrite(description)) return [...stop, ...undo];
+  const slow = [...slowMotionForSteps(description.stepsFrom, description.steps, rate), ...undo];
   if (episode === null || (experiment?.closedAt ?? null) !== null) return [...stop, ...slow];
   const known = Math.max(episode.lastAt, (experiment?.reached ?? 0) - STEP_DISPLAY_US * rate);
   return [...stop, ...slow, { from: known, to: Number.MAX_SAFE_INTEGER, rate: 0 }];

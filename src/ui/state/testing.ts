@@ -299,7 +299,7 @@ class FakeEngine implements EngineCalls {
     return Promise.resolve({ from, to, items: [], pending: [], notes: [], cut: false });
   }
 
-  prospects() {
+  forecasts() {
     return Promise.resolve(null);
   }
 
@@ -335,7 +335,7 @@ class FakeEngine implements EngineCalls {
     return Promise.reject(new Error('not asked for'));
   }
 
-  print() {
+  linkFingerprint() {
     return Promise.reject(new Error('not asked for'));
   }
 }

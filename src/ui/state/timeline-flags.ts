@@ -51,9 +51,9 @@ export function timelineFlagsOf({
     const at = draft?.command === index ? draft.at : command.at;
     if (mark === undefined)
       return { at, kind: 'command', words: wordsOf(command), command: index, pending: true };
-    const told = tell(mark.says);
-    const did = hasCustomLabel(command) ? wordsOf(command) : told;
-    const words = mark.kind === 'refused' ? refusedWords(told) : did;
+    const text = tell(mark.says);
+    const did = hasCustomLabel(command) ? wordsOf(command) : text;
+    const words = mark.kind === 'refused' ? refusedWords(text) : did;
     return { at, kind: mark.kind, words, command: index, pending: false };
   });
   const alone = [

@@ -46,7 +46,7 @@ export class TradeOffRunner {
   private pool: WorkerPool<ScenarioDoc, PointResults> | null = null;
 
   constructor(
-    private readonly parts: TradeOffServices,
+    private readonly services: TradeOffServices,
     present: Version,
   ) {
     const open = present.document;
@@ -60,7 +60,7 @@ export class TradeOffRunner {
 
   /** Opens the trade-off that `flags` describe. If a link's flags are invalid, its run stays open, with a warning. */
   async begin(flags: string, point: string | undefined, at: SimTime | null): Promise<void> {
-    const { store } = this.parts;
+    const { store } = this.services;
     store.setState({
       tradeOff: { runner: this, plan: null, answers: [], chosen: null, sentence: say.tradeOff.choose },
     });
@@ -140,7 +140,7 @@ export class TradeOffRunner {
    * original run.
    */
   async stage(point: PlannedChartPoint, linkedAt: SimTime | null = null): Promise<void> {
-    const { controller } = this.parts;
+    const { controller } = this.services;
     const { run: document, clicks } = point;
     const dial = this.state?.plan?.dial;
     const usualAt = dial ? TRADE_OFF_DIALS[dial].showsAt : Math.floor(document.untilUs / 2);
@@ -158,7 +158,7 @@ export class TradeOffRunner {
 
   /** The state of this runner's trade-off plot in the store; null once the user has left the plot. */
   private get state(): TradeOffState | null {
-    const { tradeOff } = this.parts.store.getState();
+    const { tradeOff } = this.services.store.getState();
     return tradeOff?.runner === this ? tradeOff : null;
   }
 
@@ -167,7 +167,7 @@ export class TradeOffRunner {
     const next = { ...this.state, ...change };
     const { plan, answers, chosen } = next;
     const sentence = plan && chosen ? describeTradeOff({ plan, answers, chosen }) : say.tradeOff.choose;
-    this.parts.store.setState({ tradeOff: { ...next, sentence } });
+    this.services.store.setState({ tradeOff: { ...next, sentence } });
   }
 
   /**
@@ -216,7 +216,7 @@ export class TradeOffRunner {
       worker = null;
     };
     const run = (scenario: ScenarioDoc) => {
-      worker ??= this.parts.startJobWorker();
+      worker ??= this.services.startJobWorker();
       return worker.pointJob(scenario).catch((error: unknown) => {
         close();
         return crashedRunResults(error);

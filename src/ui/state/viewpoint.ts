@@ -19,17 +19,17 @@ import { isSinglePaneEmbed } from './tools.ts';
  * recipient would get by default.
  */
 export function viewStateForLink(state: UiState, usualView = initialStageView(state.scenario)): Viewpoint {
-  const { cursor, opening, pendingSeek, selection, tool, compared, comparedUntil, crash, screen } = state;
+  const { cursor, opening, pendingSeek, selection, tool, variantFlags, comparedUntil, crash, screen } = state;
   const at = Math.round(opening?.to ?? pendingSeek?.to ?? cursor);
   const brokenRule = brokenRuleOf(screen);
-  const isCompared = tool === 'variant' && compared !== '';
+  const isCompared = tool === 'variant' && variantFlags !== '';
   // While the user is acting inside a lesson, the run is no longer at one of its stops, so the link names none.
   const lesson = isUserActingInLesson(state) ? null : lessonIfOpen(state);
   return {
     at: at === 0 ? null : at,
     // A selected message is short-lived, so only the link of a crash keeps that selection, which may be the crash's cause.
     selection: crash === null && selection?.startsWith('message:') === true ? null : selection,
-    ...(isCompared && { versus: compared }),
+    ...(isCompared && { versus: variantFlags }),
     ...(isCompared && comparedUntil !== null && { comparedUntil }),
     ...(tool === null ? { look: lesson === null ? 'story' : 'lesson' } : { look: 'instruments', tool }),
     ...(lesson !== null && stopOf(lesson)),

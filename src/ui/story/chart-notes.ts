@@ -85,9 +85,9 @@ function labelBox(pen: CanvasPen, label: PlotLayer & { is: 'label' }, plot: Plot
 function titleBox(pen: CanvasPen, layout: StageLayout): Rect {
   const { words, left, top, height } = chartTitleLayout(layout);
   // Use the font size that `--label` has in `story.css`.
-  const lettering = { colour: pen.colours.ink, size: Math.max(12 / pen.unit, 15), weight: 600 };
-  const h = penTextHeight(pen, lettering);
-  return rect(left, top + (height - h) / 2, penTextWidth(pen, words, lettering) + CHEVRON_PX, h);
+  const textStyle = { colour: pen.colours.ink, size: Math.max(12 / pen.unit, 15), weight: 600 };
+  const h = penTextHeight(pen, textStyle);
+  return rect(left, top + (height - h) / 2, penTextWidth(pen, words, textStyle) + CHEVRON_PX, h);
 }
 
 export function textBoxOf(pen: CanvasPen, note: TextShape): Rect {

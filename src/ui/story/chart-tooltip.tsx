@@ -16,14 +16,14 @@ export function writeTooltipText(write: WriteRow, now: SimTime): string {
   const words = say.range.write;
   const took = [
     formatDuration(latencySampleOfWrite(write, now).value),
-    words[fateOf(write, now)],
+    words[outcomeOf(write, now)],
     write.attempts === undefined ? '' : words.attempts(write.attempts),
     `${write.op} ${keyInSentence(write.key)}`,
   ];
   return `${took.filter((part) => part !== '').join(' · ')}\n${words.sent(formatTimeToMs(write.at), write.retries)}`;
 }
 
-function fateOf(write: WriteRow, now: SimTime) {
+function outcomeOf(write: WriteRow, now: SimTime) {
   if (write.until === null || write.until > now) return 'waiting';
   if (write.isAborted === true) return 'aborted';
   if (write.outcome === 'unknown') return 'unknown';

@@ -124,8 +124,8 @@ export function curveEndLabels(
 /** Returns a note right of the chart's title that explains the plotted metric, if there is room. */
 export function legendNote(context: PaintContext, box: Rect, words: string): Shape[] {
   const { layout, colours, unit } = context;
-  const lettering = { colour: colours.ink2, size: 12, align: 'right', halo: colours.paper } as const;
-  const fits = penTextWidth(context, words, lettering) <= box.w - TITLE_PX * Math.max(0.9, unit);
+  const textStyle = { colour: colours.ink2, size: 12, align: 'right', halo: colours.paper } as const;
+  const fits = penTextWidth(context, words, textStyle) <= box.w - TITLE_PX * Math.max(0.9, unit);
   if (layout.isStacked || !fits || hasRangeButtonsBesideTitle(context)) return [];
-  return [text(words, box.x + box.w, box.y - chartTitleOffset(layout) + 2, lettering)];
+  return [text(words, box.x + box.w, box.y - chartTitleOffset(layout) + 2, textStyle)];
 }

@@ -162,12 +162,12 @@ function lineOf(
 
 /** Names the baseline inside the plot on a phone, which has no room for a name below each value, nor for the table. */
 function baselineNote({ colours }: PaintContext, box: Rect, baseline: ComparisonSide): Shape {
-  const lettering = { colour: colours.ink2, size: 12, align: 'right', halo: colours.panel } as const;
+  const textStyle = { colour: colours.ink2, size: 12, align: 'right', halo: colours.panel } as const;
   return text(
     say.designs.grey(comparisonSideName(baseline, 'inSentence')),
     box.x + box.w - 8,
     box.y + 12,
-    lettering,
+    textStyle,
   );
 }
 

@@ -70,7 +70,7 @@ export function lagPlot(context: PaintContext, axis: TimeAxis, box: Rect, scale:
     notes: [
       title,
       ...addedCurvesLegend(context, 'lag', box, box.y + (isAtTop ? 23 : 10)),
-      ...figures(context, axis, values, curve),
+      ...lagLabel(context, axis, values, curve),
     ],
   };
 }
@@ -134,15 +134,15 @@ function worstLayers(context: PaintContext, values: ValueAxis, samples: readonly
   const y = yOfValue(values, sample.value);
   if (y < yOfValue(values, must(samples.at(-1), 'the end of the curve').value) + 10) return [];
   const offset = { x: -8, y: Math.min(8, box.y + box.h - 8 - y) };
-  const lettering = { colour: colours.accent, weight: 600, align: 'right', halo: colours.panel } as const;
+  const textStyle = { colour: colours.accent, weight: 600, align: 'right', halo: colours.panel } as const;
   return [
     { is: 'dots', samples: [sample], radius: 3.5, colour: colours.accent },
-    { is: 'label', sample, offset, words: secondsWithTenths(worstUs), ...lettering },
+    { is: 'label', sample, offset, words: secondsWithTenths(worstUs), ...textStyle },
   ];
 }
 
 /** Returns the label beside the playhead: the current lag, or how much a disaster has lost. */
-function figures(
+function lagLabel(
   context: PaintContext,
   axis: TimeAxis,
   values: ValueAxis,

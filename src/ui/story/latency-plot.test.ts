@@ -212,9 +212,9 @@ describe('a test write', () => {
   test('of the present action has a large dot and its exact figure, above the earlier spikes', () => {
     const testWrites = [{ key: 'new', at: 3_004 * ONE_MS_IN_US, withUs: 4 * ONE_MS_IN_US }];
     const state = { ...older(5), ...clicked({ testWrites }) };
-    const [told] = labelsOf({ state });
-    expect(told).toMatchObject({ words: words.testWrite(name, 4 * ONE_MS_IN_US), align: 'right' });
-    expect(told?.sample.value).toBeCloseTo(1.15 * 5 * ONE_MS_IN_US);
+    const [reported] = labelsOf({ state });
+    expect(reported).toMatchObject({ words: words.testWrite(name, 4 * ONE_MS_IN_US), align: 'right' });
+    expect(reported?.sample.value).toBeCloseTo(1.15 * 5 * ONE_MS_IN_US);
     expect(dotsOf({ state })).toEqual(['3004:4', '2005:5']);
     expect(dotsOf({ state, now: 3_001 * ONE_MS_IN_US })).toEqual(['2005:5']);
   });

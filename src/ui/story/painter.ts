@@ -195,13 +195,13 @@ export class StagePainter {
     const { layout, axis, frame, narrative } = context;
     const { tide } = layout;
     if (tide === null) return null;
-    const waters = axis.columns.map((column) => {
+    const columns = axis.columns.map((column) => {
       const ts = columnResolvedTs(frame, column.regions);
       const ageUs = ts === 0 ? 0 : ease(`surface ${column.regions[0]}`, timestampAgeUs(ts, context), 70);
       return { column, ts, ageUs };
     });
-    const checkpointY = paintResolvedTsView(context, tide, waters, depthUs);
-    txns?.paintLocksOnResolvedTsView(context, tide, waters, depthUs, checkpointY);
+    const checkpointY = paintResolvedTsView(context, tide, columns, depthUs);
+    txns?.paintLocksOnResolvedTsView(context, tide, columns, depthUs, checkpointY);
     return narrative.followed === null
       ? null
       : tide.y + clamp(timestampAgeUs(narrative.followed.ts, context) / depthUs, 0, 1) * tide.h;

@@ -164,7 +164,7 @@ test('each plot has the costs of its own quantity', () => {
 
 test('an outage is told from the start of its shade, by its failures if it has any, and never by a retry', () => {
   const outage = (...given: Parameters<typeof spike>): Disruption => ({ ...spike(...given), of: 'writes' });
-  const told = (...costs: Disruption[]) =>
+  const describe = (...costs: Disruption[]) =>
     disruptionsOnPlot(
       'latency',
       0,
@@ -173,9 +173,9 @@ test('an outage is told from the start of its shade, by its failures if it has a
       4 * ONE_SECOND_IN_US,
     ).map(({ from, to }) => [from / ONE_SECOND_IN_US, to / ONE_SECOND_IN_US]);
   const wait = outage(3, 4, ['cause.no-owner'], false);
-  expect(told(outage(1, 3, down('pd-1')), wait)).toEqual([[2, 3]]);
-  expect(told(outage(0, 1, down('pd-1')), wait)).toEqual([[3, 4]]);
-  expect(told(outage(2, 3, ['cause.retrying', 'client-1'], false))).toEqual([]);
+  expect(describe(outage(1, 3, down('pd-1')), wait)).toEqual([[2, 3]]);
+  expect(describe(outage(0, 1, down('pd-1')), wait)).toEqual([[3, 4]]);
+  expect(describe(outage(2, 3, ['cause.retrying', 'client-1'], false))).toEqual([]);
 });
 
 test('a label that is wider than its plot is shortened', () => {

@@ -38,7 +38,7 @@ export function placeDisruptionLabels(
   taken: readonly Rect[],
 ) {
   const { colours, state, frame, now } = context;
-  const lettering = { colour: colours.accent, size: 12.5, weight: 600 };
+  const textStyle = { colour: colours.accent, size: 12.5, weight: 600 };
   const [placed, dots, spots]: [Placed[], Shape[], LagSpikeHitArea[]] = [[], [], []];
   for (const [place, plot] of plots.entries()) {
     const quantity = quantityOf(context, plot);
@@ -52,8 +52,8 @@ export function placeDisruptionLabels(
         : [];
     const fit = (label: DisruptionCauseLabel, beside: readonly Placed[]): Placed[] => {
       const { cost, from } = label;
-      const words = truncateToWidth(context, wordsOf(label, context), plot.box.w - 4 * PADDING_PX, lettering);
-      const w = penTextWidth(context, words, lettering) + 2 * PADDING_PX;
+      const words = truncateToWidth(context, wordsOf(label, context), plot.box.w - 4 * PADDING_PX, textStyle);
+      const w = penTextWidth(context, words, textStyle) + 2 * PADDING_PX;
       const texts = [...taken, ...[...placed, ...beside].map((each) => each.box)];
       const room = roomOf(cost, costs, plot.box, axis);
       const [start, end] = [xOfTime(axis, from) + 2, xOfTime(axis, Math.min(cost.to, now))];
@@ -92,7 +92,7 @@ export function placeDisruptionLabels(
   // Put a solid panel behind each label: a halo would let the commands' lines show between the words.
   const shapes = placed.flatMap(({ words, box }) => [
     roundedPanelShape(box, 4, colours.panel),
-    text(words, box.x + PADDING_PX, box.y + box.h / 2, lettering),
+    text(words, box.x + PADDING_PX, box.y + box.h / 2, textStyle),
   ]);
   const links = placed.flatMap(({ cost: { id, peak }, box }) =>
     peak === null ? [] : { box, lag: { id, at: peak.at } },

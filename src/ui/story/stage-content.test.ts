@@ -27,10 +27,10 @@ function partsOf(
 }
 
 test('the plain stage has PD, a switch and the chart of latency, and nothing else', () => {
-  const parts = partsOf();
-  const present = Object.entries(parts).flatMap(([name, value]) => (value === true ? name : []));
+  const content = partsOf();
+  const present = Object.entries(content).flatMap(([name, value]) => (value === true ? name : []));
   expect(present).toEqual(['hasPd', 'isPdOptional', 'hasSwitch']);
-  expect(parts).toMatchObject({ chart: 'latency', txnStripH: 0, only: null });
+  expect(content).toMatchObject({ chart: 'latency', txnStripH: 0, only: null });
 });
 
 test('a picture and the sorter take the subject’s row, and a board has its switch elsewhere', () => {

@@ -18,9 +18,9 @@ export function ProtocolStepsNav({ state, narrative }: { state: UiState; narrati
   const { controller } = usePage();
   const { scenario, marks, cursor, tracedFrom } = state;
   const { steps, stepsFrom } = narrative;
-  const go = (at: number) => {
+  const go = (index: number) => {
     controller.pause();
-    void controller.seek(at);
+    void controller.seek(index);
   };
   if (steps.length === 0) {
     const captions =

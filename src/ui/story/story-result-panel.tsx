@@ -29,13 +29,13 @@ export function StoryResultPanel({ scenario }: { scenario: ScenarioDoc }) {
       : currentBaselineComparison(state) !== null;
     return isThere || !state.isComparing;
   });
-  const [told, setTold] = useState({ words: '', hasEnded: false });
-  const isTold = told.words !== '' && told.hasEnded === hasEnded;
+  const [announced, setAnnounced] = useState({ words: '', hasEnded: false });
+  const isReported = announced.words !== '' && announced.hasEnded === hasEnded;
   useEffect(() => {
     const state = page.store.getState();
     const { frame } = state;
     let isWanted = true;
-    if (frame !== null && isReady && !isTold)
+    if (frame !== null && isReady && !isReported)
       void page.engine
         .summary(0, frame.at)
         .then((summary) =>
@@ -43,21 +43,21 @@ export function StoryResultPanel({ scenario }: { scenario: ScenarioDoc }) {
             page.engine.trace(filter),
           ),
         )
-        .then((words) => isWanted && setTold({ words, hasEnded }), page.crashed);
+        .then((words) => isWanted && setAnnounced({ words, hasEnded }), page.crashed);
     return () => {
       isWanted = false;
     };
-  }, [page, scenario, hasEnded, isReady, isTold]);
+  }, [page, scenario, hasEnded, isReady, isReported]);
   const isStep = useUi(({ screen }) => screen.kind === 'path');
   const next = isStep ? null : libraryDoc(storyAfter(scenario.id) ?? '');
   const onward = next === null ? '' : say.result.next(translateStory(next.id, next.title));
   const lesson = useUi(isLandingScreen) ? firstUnfinishedLesson() : undefined;
-  const lead = firstSentence(told.words);
+  const lead = firstSentence(announced.words);
   return (
     <aside className="story-ending" aria-label={say.result.title}>
       <p aria-live="polite">
         <strong>{lead}</strong>
-        {told.words.slice(lead.length)}
+        {announced.words.slice(lead.length)}
       </p>
       {lesson ? (
         <LessonPathLink design={lesson.design} className="btn btn-ink">

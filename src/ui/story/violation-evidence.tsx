@@ -57,7 +57,7 @@ async function newestReceipt(
     const records = await recordsOf(at, evidenceTraceKindsFor(event.says));
     const receipt = evaluateEvidenceQuery(evidenceQueryForViolation(event.says, at, records), frame, records);
     // The trace may no longer contain the expected write. Show nothing in that case.
-    return receipt?.form === 'value' && receipt.holds === false && receipt.told.value !== null
+    return receipt?.form === 'value' && receipt.holds === false && receipt.promised.value !== null
       ? receipt
       : null;
   }

@@ -61,10 +61,12 @@ let catalogues: Translations | null = null;
  * Formats a message of the engine (an id with parameters), or a chain of them, in the page's language. A plain string is returned
  * unchanged.
  */
-export function tell(told: string | Statement | readonly Statement[]): string {
-  if (typeof told === 'string') return told;
+export function tell(statements: string | Statement | readonly Statement[]): string {
+  if (typeof statements === 'string') return statements;
   return shortenTimestampsInText(
-    isStatement(told) ? formatStatement(told, vocabulary) : formatCauseChain(told, vocabulary),
+    isStatement(statements)
+      ? formatStatement(statements, vocabulary)
+      : formatCauseChain(statements, vocabulary),
   );
 }
 

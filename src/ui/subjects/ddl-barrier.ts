@@ -191,14 +191,14 @@ function gateOf(
 
 /** Returns whether the newest recovery was refused because of this DDL job, or replayed it; null if neither. */
 function inRecovery(job: CommittedDdlJob, events: readonly TraceEvent[]): 'refused' | 'replayed' | null {
-  const at = events.findLastIndex(({ kind }) => kind === 'recovery.began' || kind === 'recovery.refused');
-  const newest = events[at];
+  const index = events.findLastIndex(({ kind }) => kind === 'recovery.began' || kind === 'recovery.refused');
+  const newest = events[index];
   if (newest === undefined) return null;
   if (newest.kind === 'recovery.refused') {
     const [, verb, table] = newest.reason;
     return [verb, table].join() === ddlVerbAndTable(job).join() ? 'refused' : null;
   }
-  return events.slice(at).some((event) => event.kind === 'ddl.applied' && event.version === job.version)
+  return events.slice(index).some((event) => event.kind === 'ddl.applied' && event.version === job.version)
     ? 'replayed'
     : null;
 }
@@ -247,7 +247,7 @@ function deliveredBy(event: TraceEvent): readonly Change[] {
 }
 
 function changesOf(line: TableHistory, { frame, catalogue, filter, events, checkpoint }: Known) {
-  const owed = new Map<string, Change>();
+  const pending = new Map<string, Change>();
   const arrived = new Set<string>();
   const early: Change[] = [];
   const isOutOfOrder = isViolated(events, 'ddl-order');
@@ -263,7 +263,7 @@ function changesOf(line: TableHistory, { frame, catalogue, filter, events, check
       if (cluster !== 'upstream') arrived.add(`${key} ${sourceTs}`);
       // A row that was committed after its table's end is dropped by the mounter.
       else if (ts <= (jobThatEndedTable(catalogue, id)?.ts ?? Infinity) && isChosen(id, ts))
-        owed.set(`${key} ${ts}`, { key, ts });
+        pending.set(`${key} ${ts}`, { key, ts });
     }
     for (const { key, ts } of deliveredBy(event)) {
       arrived.add(`${key} ${ts}`);
@@ -271,7 +271,7 @@ function changesOf(line: TableHistory, { frame, catalogue, filter, events, check
         early.push({ key, ts });
     }
   }
-  const missing = [...owed].flatMap(([id, change]) => (arrived.has(id) ? [] : [change]));
+  const missing = [...pending].flatMap(([id, change]) => (arrived.has(id) ? [] : [change]));
   // After a disaster no change is in flight any more, so every missing change is lost.
   if (frame.recovery !== null) return { pending: [], early, lost: missing };
   const isLosing = isViolated(events, 'tables-covered', 'target-completeness');

@@ -38,6 +38,6 @@ export function regionsApplyingLate({ peers, stores, regions }: Frame): RegionId
     .flatMap(({ region, own }) =>
       own === undefined || regionsById(regions).has(region)
         ? region
-        : (upstreamRegions(regions).find((heir) => rangeContains(heir, own.startKey))?.id ?? []),
+        : (upstreamRegions(regions).find((successor) => rangeContains(successor, own.startKey))?.id ?? []),
     );
 }

@@ -91,8 +91,8 @@ test('a long log folds to where the stores part, and its end', () => {
 });
 
 test('only an answered write is told', () => {
-  expect(logOf(WRITTEN).told).toEqual([]);
-  expect(logOf([...WRITTEN, acked(2), acked(9)]).told).toMatchObject([
+  expect(logOf(WRITTEN).acked).toEqual([]);
+  expect(logOf([...WRITTEN, acked(2), acked(9)]).acked).toMatchObject([
     { index: 2, value: '1', tookUs: 3_000 },
   ]);
 });

@@ -33,7 +33,7 @@ export interface LogPicture {
   /** The log indexes to show, the most informative first, so that a narrow drawing can drop the last ones. */
   readonly indexes: readonly number[];
   readonly rows: readonly LogRow[];
-  readonly told: readonly AckedWrite[];
+  readonly acked: readonly AckedWrite[];
 }
 
 /**
@@ -54,7 +54,8 @@ export function raftLogPictureAt(
   const late = peers.filter((peer) => peer.region === region && peer.isApplyLate);
   const lateness = new Map(late.map(({ store, applied }) => [store, { appliedTo: applied }]));
   const agents = peers.filter((peer) => peer.region === region && peer.note === 'relaying');
-  const wanted = line === null ? withChanges(telling(all, oldest, newest), all, late) : around(line);
+  const wanted =
+    line === null ? withChanges(indexesWorthShowing(all, oldest, newest), all, late) : around(line);
   const indexes = [...new Set(wanted)]
     .filter((index) => index >= oldest && (line !== null || index <= newest))
     .slice(0, INDEXES_MAX);
@@ -73,7 +74,7 @@ export function raftLogPictureAt(
         lost: lost.get(index) ?? null,
       })),
     }));
-  return { region, indexes, rows, told: told.filter(({ index }) => indexes.includes(index)) };
+  return { region, indexes, rows, acked: told.filter(({ index }) => indexes.includes(index)) };
 }
 
 function around(index: number): number[] {
@@ -101,7 +102,7 @@ function withChanges(
 }
 
 /** Returns the log indexes worth showing: the first at which the stores differ, with its neighbours, and then the newest ones. */
-function telling(replicas: readonly ReplicaLog[], oldest: number, newest: number): number[] {
+function indexesWorthShowing(replicas: readonly ReplicaLog[], oldest: number, newest: number): number[] {
   const last = Array.from({ length: INDEXES_MAX }, (_, back) => newest - back);
   for (let index = oldest; index <= newest; index++)
     if (differs(replicas, index)) return [index, index - 1, index + 1, ...last, ...around(index)];
@@ -119,8 +120,8 @@ function differs(replicas: readonly ReplicaLog[], index: number): boolean {
 }
 
 /** A write that was acknowledged although no majority of the logs has it. */
-export function ackedWithoutMajority({ told, rows }: LogPicture): AckedWrite | undefined {
-  return told.find(({ index, term }) => {
+export function ackedWithoutMajority({ acked, rows }: LogPicture): AckedWrite | undefined {
+  return acked.find(({ index, term }) => {
     const holders = rows.filter(({ slots }) =>
       slots.some(({ entry }) => entry?.index === index && entry.term === term),
     );

@@ -68,7 +68,7 @@ export function replicaLogsAt(records: readonly TraceRecord[], region: RegionId,
       else note(replica, record);
     }
   }
-  return { replicas, told: toldIn(past, proposals) };
+  return { replicas, told: ackedWritesIn(past, proposals) };
 }
 
 /** Returns the change that an entry makes to its Region's range or peers; undefined for other entries. */
@@ -151,7 +151,7 @@ function note(replica: ReplicaLog, { at, event }: TraceRecord): void {
 }
 
 /** Returns the acknowledged writes with their log entries. A request that was retried counts with its last proposal. */
-function toldIn(records: readonly TraceRecord[], proposals: readonly Proposal[]): AckedWrite[] {
+function ackedWritesIn(records: readonly TraceRecord[], proposals: readonly Proposal[]): AckedWrite[] {
   const byRequest = new Map(proposals.map((each) => [`${each.request}/${each.key}`, each]));
   return records.flatMap(({ at, event }) => {
     if (event.kind !== 'client.acked') return [];

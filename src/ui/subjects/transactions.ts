@@ -27,7 +27,7 @@ export interface DrawnTxn {
   readonly colour: number;
   /** The transaction's state while it is open; undefined once its client has finished with it, or has died. */
   readonly open: OpenTxn | undefined;
-  readonly life: TxnTimeline | undefined;
+  readonly timeline: TxnTimeline | undefined;
   /** The transaction's locks on all replicas. `leaderLocks` are those on leaders. */
   readonly locks: readonly LockRow[];
   readonly leaderLocks: readonly LockRow[];
@@ -38,7 +38,7 @@ export interface DrawnTxn {
 }
 
 export interface TxnDrawOptions {
-  readonly lives: readonly TxnTimeline[];
+  readonly timelines: readonly TxnTimeline[];
   readonly followed: string | null;
   /** The names of the named transactions, in the order of their colours. */
   readonly names: readonly string[];
@@ -59,12 +59,15 @@ export function colourOfTxn(name: string | null, names: readonly string[], nth =
 }
 
 /** Returns the transactions to draw: the followed one, the named ones, and a few others that block, are blocked or have an old lock. */
-export function drawnTxns(frame: Frame, { lives, followed, names, showsAll }: TxnDrawOptions): DrawnTxn[] {
+export function drawnTxns(
+  frame: Frame,
+  { timelines, followed, names, showsAll }: TxnDrawOptions,
+): DrawnTxn[] {
   if (frame.transactions === null) return [];
   const { open, locks, waits } = frame.transactions;
   const leads = ({ region, store }: LockRow) => regionsById(frame.regions).get(region)?.leader === store;
   const holders = holdersOf(frame, locks.filter(leads));
-  const known = [...open, ...lives];
+  const known = [...open, ...timelines];
   const chosen = known
     .filter((txn) => txn.name !== null || txnHasId(txn, followed))
     .map(({ startTs }) => startTs);
@@ -84,13 +87,14 @@ export function drawnTxns(frame: Frame, { lives, followed, names, showsAll }: Tx
   let unnamed = 0;
   return [...new Set([...chosen, ...[...new Set(blocking)].slice(0, BLOCKING_MAX)])].flatMap((startTs) => {
     const its = (each: { readonly startTs: Ts }) => each.startTs === startTs;
-    const [txn, life, own] = [open.find(its), lives.find(its), locks.filter(its)];
+    const [txn, timeline, own] = [open.find(its), timelines.find(its), locks.filter(its)];
     if (txn === undefined && own.length === 0) return [];
-    const name = (txn ?? life)?.name ?? null;
+    const name = (txn ?? timeline)?.name ?? null;
     return {
-      ...{ name, startTs, open: txn, life, locks: own, leaderLocks: own.filter(leads) },
+      ...{ name, startTs, open: txn, timeline, locks: own, leaderLocks: own.filter(leads) },
       colour: colourOfTxn(name, names, name === null ? unnamed++ : 0),
-      wait: closingWaitOf(life, own) ?? waits.filter(its).map((wait) => ({ ...wait, isDeadlock: false }))[0],
+      wait:
+        closingWaitOf(timeline, own) ?? waits.filter(its).map((wait) => ({ ...wait, isDeadlock: false }))[0],
       holds: holders.filter(its).map(({ region }) => region),
     };
   });
@@ -109,10 +113,10 @@ function holdersOf({ regions }: Frame, locks: readonly LockRow[]): LockRow[] {
  * Returns the lock wait that closed a deadlock cycle. The store refuses such a request at once, but the cycle is shown until the victim's
  * locks are gone.
  */
-function closingWaitOf(life: TxnTimeline | undefined, locks: readonly LockRow[]): DrawnTxn['wait'] {
-  const wait = life?.waits.find(({ deadlockAt }) => deadlockAt !== null);
-  if (life === undefined || wait === undefined || locks.length === 0) return undefined;
-  return { startTs: life.startTs, key: wait.key, holderTs: wait.holderTs, isDeadlock: true };
+function closingWaitOf(timeline: TxnTimeline | undefined, locks: readonly LockRow[]): DrawnTxn['wait'] {
+  const wait = timeline?.waits.find(({ deadlockAt }) => deadlockAt !== null);
+  if (timeline === undefined || wait === undefined || locks.length === 0) return undefined;
+  return { startTs: timeline.startTs, key: wait.key, holderTs: wait.holderTs, isDeadlock: true };
 }
 
 /** Returns a transaction's title: its name, or else what it does, or its start ts. */
@@ -121,6 +125,6 @@ export function titleOfTxn({ name, startTs, says }: Pick<TxnTimeline, 'name' | '
   return says?.[0] === 'bank.move' ? say.txn.transfer(says[2], says[3]) : `ts ${shortTs(startTs)}`;
 }
 
-export function titleOfDrawnTxn({ name, startTs, open, life }: DrawnTxn): string {
-  return titleOfTxn({ name, startTs, says: (open ?? life)?.says ?? null });
+export function titleOfDrawnTxn({ name, startTs, open, timeline }: DrawnTxn): string {
+  return titleOfTxn({ name, startTs, says: (open ?? timeline)?.says ?? null });
 }

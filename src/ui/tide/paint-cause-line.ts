@@ -135,7 +135,7 @@ function paintLockLeg(
 
 interface Tag {
   readonly words: string;
-  readonly lettering: TextStyle;
+  readonly textStyle: TextStyle;
   readonly box: Rect;
 }
 
@@ -143,19 +143,19 @@ interface Tag {
 function tagOf(
   context: PaintContext,
   names: readonly string[],
-  at: Point,
+  point: Point,
   within: Pick<Rect, 'x' | 'w'>,
 ): Tag | null {
   const { colours, unit } = context;
-  const lettering = { colour: colours.accent, weight: 600, size: 12.5, align: 'center' } as const;
-  const words = names.find((each) => penTextWidth(context, each, lettering) + 12 <= within.w);
+  const textStyle = { colour: colours.accent, weight: 600, size: 12.5, align: 'center' } as const;
+  const words = names.find((each) => penTextWidth(context, each, textStyle) + 12 <= within.w);
   if (words === undefined) return null;
-  const [w, h] = [Math.min(within.w, penTextWidth(context, words, lettering) + 16), Math.max(17, 20 * unit)];
-  const left = Math.max(within.x, Math.min(at.x - w / 2, within.x + within.w - w));
-  return { words, lettering, box: rect(left, at.y - h / 2, w, h) };
+  const [w, h] = [Math.min(within.w, penTextWidth(context, words, textStyle) + 16), Math.max(17, 20 * unit)];
+  const left = Math.max(within.x, Math.min(point.x - w / 2, within.x + within.w - w));
+  return { words, textStyle, box: rect(left, point.y - h / 2, w, h) };
 }
 
-function paintTag(context: PaintContext, { words, lettering, box }: Tag): void {
+function paintTag(context: PaintContext, { words, textStyle, box }: Tag): void {
   const { ctx, colours } = context;
   roundRect(ctx, box, box.h);
   ctx.fillStyle = colours.panel;
@@ -163,5 +163,5 @@ function paintTag(context: PaintContext, { words, lettering, box }: Tag): void {
   ctx.lineWidth = 1.3;
   ctx.strokeStyle = colours.accent;
   ctx.stroke();
-  drawText(context, words, box.x + box.w / 2, box.y + box.h / 2, lettering);
+  drawText(context, words, box.x + box.w / 2, box.y + box.h / 2, textStyle);
 }

@@ -57,7 +57,7 @@ function checkpointOf(curve: LagCurve | undefined): Checkpoint | null {
 export function paintResolvedTsView(
   context: PaintContext,
   box: Rect,
-  waters: readonly ResolvedTsColumn[],
+  columns: readonly ResolvedTsColumn[],
   depthUs: number,
 ): number | null {
   const { colours, state, now, changefeed, layout } = context;
@@ -66,28 +66,28 @@ export function paintResolvedTsView(
   const checkpoint = own === null ? null : { ts: own.ts, y: yOf(lagAt(own, now)) };
   const checkpointY = checkpoint?.y ?? null;
   const regions = regionsById(context.frame.regions);
-  const stuck = waters.filter(
+  const stuck = columns.filter(
     ({ column, ts }) => ts !== TS_ZERO && column.regions.some((id) => regions.get(id)?.isLate),
   );
   horizontalLine(context, box.x, box.x + box.w, box.y, { colour: colours.line });
-  for (const water of waters)
-    paintResolvedTsColumn(context, box, water, yOf(water.ageUs), checkpointY, stuck.includes(water));
+  for (const column of columns)
+    paintResolvedTsColumn(context, box, column, yOf(column.ageUs), checkpointY, stuck.includes(column));
   const nearPx = 24 * Math.max(1, context.unit);
-  for (const { column, ageUs } of waters)
+  for (const { column, ageUs } of columns)
     context.parts.push([
       `tide:${column.regions[0]}`,
       rect(column.x, yOf(ageUs) - nearPx, column.w, 1.5 * nearPx),
     ]);
-  paintSinking(context, waters, yOf, checkpointY ?? box.y + box.h);
-  if (context.hasDetail) for (const water of waters) paintHolders(context, water, yOf);
+  paintSinking(context, columns, yOf, checkpointY ?? box.y + box.h);
+  if (context.hasDetail) for (const column of columns) paintHolders(context, column, yOf);
   paintCheckpoints(context, box, yOf, checkpointY);
   // Skip the age label of a resolved ts that a drawn transaction holds back: the labels of that transaction's locks already say for how
   // long.
   const held = context.txns?.drawn.flatMap(({ holds }) => holds) ?? [];
   const labels = stuck
     .filter(({ column }) => !column.regions.some((id) => held.includes(id)))
-    .flatMap((water) => nameStuck(context, box, water, yOf(water.ageUs)) ?? []);
-  const first = waters.find(({ ts }) => ts !== TS_ZERO);
+    .flatMap((column) => nameStuck(context, box, column, yOf(column.ageUs)) ?? []);
+  const first = columns.find(({ ts }) => ts !== TS_ZERO);
   paintNames(context, box, first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) }, checkpoint);
   paintLines(context, box, stuck, yOf, checkpointY, labels);
   // Show the hint about the sinking write only while the strip above the resolved-ts view is free: notes about faults and timers use the
@@ -241,21 +241,21 @@ export function paintResolvedTsColumn(
  */
 function paintSinking(
   context: PaintContext,
-  waters: readonly ResolvedTsColumn[],
+  columns: readonly ResolvedTsColumn[],
   yOf: (us: number) => number,
   floor: number,
 ): void {
   const { state, axis, colours, layout, frame, now } = context;
   const nowMs = pdNowMs(frame, now);
-  const stampY = yOf(waters.find(({ ts }) => ts !== TS_ZERO)?.ageUs ?? 0) + 13 * layout.unit;
+  const stampY = yOf(columns.find(({ ts }) => ts !== TS_ZERO)?.ageUs ?? 0) + 13 * layout.unit;
   const radius = Math.max(1.8, (axis.columns.length > 12 ? 1.9 : 2.6) * layout.unit);
   for (const each of state.journal?.writes ?? []) {
     if (each.ts === TS_ZERO || each.outcome !== 'acked') continue;
     const y = yOf((nowMs - tsMs(each.ts)) * 1_000);
     if (y >= floor - 1) continue;
     const x = xOfWrite(each, axis);
-    const water = waters.findLast(({ column }) => column.x <= x);
-    if (water === undefined || water.ts === TS_ZERO) continue;
+    const tsColumn = columns.findLast(({ column }) => column.x <= x);
+    if (tsColumn === undefined || tsColumn.ts === TS_ZERO) continue;
     // Skip dots that would cover the first column's timestamp label.
     if (
       !layout.isCompact &&
@@ -263,11 +263,11 @@ function paintSinking(
       Math.abs(y - stampY) < 11 * layout.unit
     )
       continue;
-    const { column } = water;
+    const { column } = tsColumn;
     const inset = Math.min(column.w / 2, radius + 3);
-    const at = { x: clamp(x, column.x + inset, column.x + column.w - inset), y };
-    if (each.ts > water.ts) drawDot(context, at, radius, null, colours.deep);
-    else withOpacity(context, 0.75, () => drawDot(context, at, radius, colours.deep));
+    const point = { x: clamp(x, column.x + inset, column.x + column.w - inset), y };
+    if (each.ts > tsColumn.ts) drawDot(context, point, radius, null, colours.deep);
+    else withOpacity(context, 0.75, () => drawDot(context, point, radius, colours.deep));
   }
 }
 
@@ -307,23 +307,23 @@ function nameStuck(
   { column, ageUs }: ResolvedTsColumn,
   y: number,
 ): Rect | null {
-  const lettering = {
+  const textStyle = {
     colour: context.colours.accent,
     size: 14,
     weight: 600,
     align: 'center',
   } as const;
   const words = [say.story.stage.stuck(ageUs), briefDuration(ageUs)].find(
-    (each) => penTextWidth(context, each, lettering) < column.w - 2,
+    (each) => penTextWidth(context, each, textStyle) < column.w - 2,
   );
   if (words === undefined || y < box.y + 20) return null;
   // Write dots pile up above a stuck resolved ts, so the label gets a solid background.
-  const w = penTextWidth(context, words, lettering) + 4;
+  const w = penTextWidth(context, words, textStyle) + 4;
   context.ctx.fillStyle = context.colours.paper;
   const h = 16 * Math.max(1, context.unit);
   const ground = rect(column.x + (column.w - w) / 2, y - 3 - h, w, h);
   context.ctx.fillRect(ground.x, ground.y, w, h);
-  drawText(context, words, column.x + column.w / 2, y - 3 - h / 2, lettering);
+  drawText(context, words, column.x + column.w / 2, y - 3 - h / 2, textStyle);
   return ground;
 }
 
@@ -364,8 +364,8 @@ function paintNames(context: PaintContext, box: Rect, resolved: Mark, checkpoint
       colours.deep,
     ],
   ] as const) {
-    const lettering = { colour, size: isCompact ? 12 : 15, weight: 600 };
-    drawText(context, name, left, y, lettering);
+    const textStyle = { colour, size: isCompact ? 12 : 15, weight: 600 };
+    drawText(context, name, left, y, textStyle);
     context.parts.push([part, rect(left - 2, y - 0.6 * lineH, box.x - left - 8, blockH)]);
     const stamp = stampOf(mark);
     if (isCompact && blockH > 2 * lineH)
@@ -373,7 +373,7 @@ function paintNames(context: PaintContext, box: Rect, resolved: Mark, checkpoint
     else if (blockH > 2 * lineH)
       drawText(context, meaning, left, y + lineH, { colour: colours.ink2, size: 12.5 });
     if (mark === null || isCompact) continue;
-    const from = left + penTextWidth(context, name, lettering) + 10;
+    const from = left + penTextWidth(context, name, textStyle) + 10;
     withOpacity(context, 0.55, () =>
       stroke(
         context,

@@ -18,7 +18,7 @@ import { penTextWidth } from '../base/pen.ts';
 export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: readonly Plot[]): Plot[] {
   const { txns, colours, now, layout } = context;
   if (txns === undefined) return [...plots];
-  const holds = txns.lives.flatMap((life) => {
+  const holds = txns.timelines.flatMap((life) => {
     const [from, to] = [life.hold?.from ?? now, Math.min(now, life.hold?.to ?? now)];
     const colour = txnColour(colourOfTxn(life.name, txns.names), colours);
     return to - from >= LONG_RESOLVED_TS_HOLD_US && to > axis.window.from ? [{ life, from, to, colour }] : [];
@@ -41,16 +41,16 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
   const last = apart.at(-1);
   const noteIn = (box: Rect, words: string, y: number) => {
     const x = xOfTime(axis, last?.to ?? 0) - 4;
-    const lettering = {
+    const textStyle = {
       colour: last?.colour ?? '',
       weight: 600,
       size: 12,
       align: 'right',
       halo: colours.panel,
     } as const;
-    return layout.isCompact || x - penTextWidth(context, words, lettering) < box.x
+    return layout.isCompact || x - penTextWidth(context, words, textStyle) < box.x
       ? []
-      : [text(words, x, y, lettering)];
+      : [text(words, x, y, textStyle)];
   };
   const name = last?.life.name;
   return plots.map((plot) => {
@@ -71,18 +71,18 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
 
 function followedDot(context: PaintContext, axis: TimeAxis): PlotLayer[] {
   const { txns, colours, now, layout } = context;
-  const life = txns?.lives.find((each) => txnHasId(each, txns.followed));
+  const life = txns?.timelines.find((each) => txnHasId(each, txns.followed));
   if (txns === undefined || life?.end?.is !== 'committed' || life.end.at > now) return [];
   const busyUs = life.steps.reduce((sum, { is, from, to }) => sum + (is === 'idle' ? 0 : to - from), 0);
   const sample = { at: life.end.at, value: busyUs };
   const colour = txnColour(colourOfTxn(life.name, txns.names), colours);
   const dot: PlotLayer = { is: 'dots', samples: [sample], radius: 5, colour, outline: colours.panel };
-  const lettering = { colour, weight: 600, align: 'right', halo: colours.panel } as const;
+  const textStyle = { colour, weight: 600, align: 'right', halo: colours.panel } as const;
   const room = xOfTime(axis, sample.at) - axis.box.x - 10;
   const full = say.txn.state.of(titleOfTxn(life), briefDuration(busyUs));
   const words =
-    [full, briefDuration(busyUs)].find((each) => penTextWidth(context, each, lettering) < room) ?? '';
+    [full, briefDuration(busyUs)].find((each) => penTextWidth(context, each, textStyle) < room) ?? '';
   return layout.isCompact
     ? [dot]
-    : [dot, { is: 'label', sample, offset: { x: -6, y: 20 }, words, ...lettering }];
+    : [dot, { is: 'label', sample, offset: { x: -6, y: 20 }, words, ...textStyle }];
 }

@@ -105,9 +105,9 @@ function covers({ firstKey, lastKey }: LockMark['row'], key: string): boolean {
 }
 
 /** Returns up to `LOST_MAX` locks that an open transaction believes it holds, but that a store has lost. */
-function lostRowsOf({ life, open, locks, startTs }: DrawnTxn, frame: Frame): LockMark['row'][] {
+function lostRowsOf({ timeline, open, locks, startTs }: DrawnTxn, frame: Frame): LockMark['row'][] {
   const lost =
-    open === undefined ? [] : (life?.lost ?? []).filter(({ at }) => at <= frame.at).slice(0, LOST_MAX);
+    open === undefined ? [] : (timeline?.lost ?? []).filter(({ at }) => at <= frame.at).slice(0, LOST_MAX);
   return lost.flatMap(({ key, store }) => {
     const region =
       upstreamRegions(frame.regions).findLast(({ startKey }) => startKey <= encodeRawKey(key))?.id ?? 0;

@@ -16,7 +16,7 @@ import { countPrewritten } from './text.ts';
 
 interface Tide {
   readonly box: Rect;
-  readonly waters: readonly ResolvedTsColumn[];
+  readonly columns: readonly ResolvedTsColumn[];
   readonly yOf: (us: number) => number;
   readonly checkpointY: number | null;
   readonly radius: number;
@@ -26,7 +26,7 @@ interface Tide {
 
 interface Lying extends Point {
   readonly row: LockRow;
-  readonly water: ResolvedTsColumn;
+  readonly column: ResolvedTsColumn;
 }
 
 /**
@@ -36,13 +36,13 @@ interface Lying extends Point {
 export function paintLocksOnResolvedTsView(
   context: PaintContext,
   box: Rect,
-  waters: readonly ResolvedTsColumn[],
+  columns: readonly ResolvedTsColumn[],
   depthUs: number,
   checkpointY: number | null,
 ): void {
   const drawn = context.txns?.drawn ?? [];
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
-  const tide: Tide = { box, waters, yOf, checkpointY, radius: Math.max(8, 11 * context.unit), taken: [] };
+  const tide: Tide = { box, columns, yOf, checkpointY, radius: Math.max(8, 11 * context.unit), taken: [] };
   const lying = drawn.map((txn) => ({ txn, locks: lyingOf(context, txn, tide) }));
   for (const { txn, locks } of lying) paintLocks(context, txn, locks, tide);
   for (const { txn, locks } of lying)
@@ -53,17 +53,17 @@ export function paintLocksOnResolvedTsView(
   }
 }
 
-function waterOf({ region }: LockRow, { waters }: Tide): ResolvedTsColumn | undefined {
-  return waters.find(({ column, ts }) => ts !== 0 && column.regions.includes(region));
+function waterOf({ region }: LockRow, { columns }: Tide): ResolvedTsColumn | undefined {
+  return columns.find(({ column, ts }) => ts !== 0 && column.regions.includes(region));
 }
 
 function lyingOf(context: PaintContext, { leaderLocks, startTs }: DrawnTxn, tide: Tide): Lying[] {
   return leaderLocks.flatMap((row) => {
-    const water = waterOf(row, tide);
-    if (row.kind !== 'prewritten' || water === undefined) return [];
-    const level = tide.yOf(Math.min(water.ageUs, timestampAgeUs(startTs, context)));
-    const x = xInColumn(row.firstKey, water.column, context.axis, tide.radius + 4);
-    return [{ row, water, x, y: Math.max(tide.box.y + 2, level - 0.75 * tide.radius) }];
+    const column = waterOf(row, tide);
+    if (row.kind !== 'prewritten' || column === undefined) return [];
+    const level = tide.yOf(Math.min(column.ageUs, timestampAgeUs(startTs, context)));
+    const x = xInColumn(row.firstKey, column.column, context.axis, tide.radius + 4);
+    return [{ row, column, x, y: Math.max(tide.box.y + 2, level - 0.75 * tide.radius) }];
   });
 }
 
@@ -81,9 +81,9 @@ function paintLocks(
       locks.toSorted((a, b) => a.x - b.x),
       { colour, width: 1.5 },
     );
-  for (const { row, water, x, y } of locks) {
+  for (const { row, column, x, y } of locks) {
     if (row.count > 1) {
-      const right = xInColumn(row.lastKey, water.column, axis, 8);
+      const right = xInColumn(row.lastKey, column.column, axis, 8);
       roundRect(ctx, rect(x, y, Math.max(4, right - x), 0.65 * radius), 3);
       ctx.fillStyle = colour;
       ctx.fill();
@@ -105,13 +105,13 @@ function writeFree(
   context: PaintContext,
   tide: Tide,
   choices: readonly string[],
-  lettering: TextStyle,
+  textStyle: TextStyle,
   placesFor: (w: number) => readonly Point[],
 ): boolean {
   const { box, taken } = tide;
-  const h = (lettering.size ?? 13) * Math.max(0.85, context.unit) + 3;
+  const h = (textStyle.size ?? 13) * Math.max(0.85, context.unit) + 3;
   for (const words of choices) {
-    const w = penTextWidth(context, words, lettering) + 6;
+    const w = penTextWidth(context, words, textStyle) + 6;
     const free = placesFor(w)
       .map(({ x, y }) => rect(clamp(x - w / 2, box.x, box.x + box.w - w), y - h / 2, w, h))
       .find(
@@ -122,28 +122,36 @@ function writeFree(
       );
     if (free === undefined) continue;
     taken.push(free);
-    drawText(context, words, free.x + w / 2, free.y + h / 2, { ...lettering, align: 'center' });
+    drawText(context, words, free.x + w / 2, free.y + h / 2, { ...textStyle, align: 'center' });
     return true;
   }
   return false;
 }
 
 /** Labels a Region whose resolved ts is held back: for how long, and by which transaction's locks. */
-function nameHold(context: PaintContext, txn: DrawnTxn, { row, water, x, y }: Lying, tide: Tide): void {
+function nameHold(
+  context: PaintContext,
+  txn: DrawnTxn,
+  { row, column: tsColumn, x, y }: Lying,
+  tide: Tide,
+): void {
   const own = txn.leaderLocks.filter(({ region, kind }) => region === row.region && kind === 'prewritten');
   if (own[0] !== row) return;
   const { colours, now, unit, layout } = context;
   const words = say.txn.tide;
   const colour = txnColour(txn.colour, colours);
   const owner = say.txn.quoted(titleOfDrawnTxn(txn));
-  const { column } = water;
+  const { column } = tsColumn;
   const middle = column.x + column.w / 2;
   const lineH = Math.max(15, 22 * unit);
   const room = y - tide.radius - tide.box.y;
   const top = tide.box.y + Math.max(0, room / 2 - lineH) + lineH / 2;
-  const within = (at: number) => (w: number) => (w < Math.max(column.w, 150) ? [{ x: middle, y: at }] : []);
+  const within = (baseline: number) => (w: number) =>
+    w < Math.max(column.w, 150) ? [{ x: middle, y: baseline }] : [];
   const held = words.heldFor(
-    txn.life?.hold === undefined || txn.life.hold === null ? water.ageUs : now - txn.life.hold.from,
+    txn.timeline?.hold === undefined || txn.timeline.hold === null
+      ? tsColumn.ageUs
+      : now - txn.timeline.hold.from,
   );
   const small = { colour: colours.ink, size: 13.5, halo: colours.paper };
   if (room >= 2 * lineH - 6) {
@@ -183,8 +191,8 @@ function nameOwner(context: PaintContext, txn: DrawnTxn, locks: readonly Lying[]
   const owner = say.txn.quoted(titleOfDrawnTxn(txn));
   const xs = locks.map(({ x }) => x);
   const [left, right, y] = [Math.min(...xs), Math.max(...xs), locks[0]?.y ?? 0];
-  const lettering = { colour: txnColour(txn.colour, colours), weight: 600, halo: colours.paper };
-  writeFree(context, tide, [say.txn.tide.cannotPass(owner), owner], lettering, (w) => [
+  const textStyle = { colour: txnColour(txn.colour, colours), weight: 600, halo: colours.paper };
+  writeFree(context, tide, [say.txn.tide.cannotPass(owner), owner], textStyle, (w) => [
     ...(right - left > w + 2 * tide.radius ? [{ x: (left + right) / 2, y: y - 11 }] : []),
     ...besides({ x: right, y: y - (locks.some(({ row }) => row.count > 1) ? 8 : 0) }, w, tide),
   ]);
@@ -196,14 +204,14 @@ function namePassed(
   { name, startTs, leaderLocks: [lock] }: DrawnTxn,
   tide: Tide,
 ): void {
-  const water = lock === undefined ? undefined : waterOf(lock, tide);
-  if (name === null || water === undefined || water.ts <= startTs) return;
-  const { column } = water;
-  const lettering = { colour: context.colours.ink, weight: 500, align: 'center' } as const;
+  const tsColumn = lock === undefined ? undefined : waterOf(lock, tide);
+  if (name === null || tsColumn === undefined || tsColumn.ts <= startTs) return;
+  const { column } = tsColumn;
+  const textStyle = { colour: context.colours.ink, weight: 500, align: 'center' } as const;
   const lines = say.txn.tide.passed(say.txn.quoted(name));
-  const w = Math.max(...lines.map((line) => penTextWidth(context, line, lettering)));
+  const w = Math.max(...lines.map((line) => penTextWidth(context, line, textStyle)));
   // Place the note clear of the checkpoint's line and, if possible, of the writes above that line.
-  const surfaceY = tide.yOf(water.ageUs);
+  const surfaceY = tide.yOf(tsColumn.ageUs);
   const lineY = Math.max(surfaceY, tide.checkpointY ?? 0);
   const y = tide.box.y + tide.box.h - lineY >= 50 ? lineY + 24 : (surfaceY + lineY) / 2 - 6;
   if (y < surfaceY + 12) return;
@@ -215,5 +223,5 @@ function namePassed(
   )
     return;
   tide.taken.push(box);
-  for (const [i, line] of lines.entries()) drawText(context, line, box.x + w / 2, y + 17 * i, lettering);
+  for (const [i, line] of lines.entries()) drawText(context, line, box.x + w / 2, y + 17 * i, textStyle);
 }

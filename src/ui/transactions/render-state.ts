@@ -25,10 +25,10 @@ export function txnRenderStateOf(
   );
   // After a seek backwards, `txnLives` is still that of the later moment until the worker answers, so drop transactions that have not
   // begun.
-  const lives = state.txnLives.filter(({ from }) => from <= state.cursor);
+  const timelines = state.txnLives.filter(({ from }) => from <= state.cursor);
   const followed = followedTxnOf(state);
   const drawn = drawnTxns(frame, {
-    lives,
+    timelines,
     followed,
     names,
     showsAll: layout.hasLocks && layout.txnStrip === null,
@@ -38,19 +38,21 @@ export function txnRenderStateOf(
     const ref = refTo.peer(row.region, row.store);
     taken.set(ref, [...(taken.get(ref) ?? []), extent]);
   }
-  const life = lives.find((each) => txnHasId(each, followed));
+  const timeline = timelines.find((each) => txnHasId(each, followed));
   const changes =
-    life === undefined || life.end?.is === 'aborted' || frame.changefeeds.length !== 1 ? [] : life.changes;
+    timeline === undefined || timeline.end?.is === 'aborted' || frame.changefeeds.length !== 1
+      ? []
+      : timeline.changes;
   const carried = changes
     .filter(({ reached }) => reached === 'prewrite' || reached === 'commit')
     .map(({ key, reached }) => ({ x: axis.xOfRow(key), isCommitted: reached === 'commit' }))
     .sort((a, b) => a.x - b.x);
-  const atTarget = life === undefined || changes.length === 0 ? null : targetWords(life);
-  return { drawn, lives, followed, names, taken, carried, atTarget };
+  const atTarget = timeline === undefined || changes.length === 0 ? null : targetWords(timeline);
+  return { drawn, timelines, followed, names, taken, carried, atTarget };
 }
 
-function targetWords(life: TxnTimeline): string {
-  const lacking = life.changes.filter(({ reached }) => reached !== 'target');
-  const rows = (lacking.length === 0 ? life.changes : lacking).map(({ key }) => rowName(key));
-  return say.txn.way[lacking.length === 0 ? 'arrived' : 'lacks'](say.txn.quoted(titleOfTxn(life)), rows);
+function targetWords(timeline: TxnTimeline): string {
+  const lacking = timeline.changes.filter(({ reached }) => reached !== 'target');
+  const rows = (lacking.length === 0 ? timeline.changes : lacking).map(({ key }) => rowName(key));
+  return say.txn.way[lacking.length === 0 ? 'arrived' : 'lacks'](say.txn.quoted(titleOfTxn(timeline)), rows);
 }

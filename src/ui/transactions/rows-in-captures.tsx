@@ -15,7 +15,7 @@ const DOT_PX = 9;
 /** Draws the followed transaction's rows as dots in their captures' lanes. A dot is hollow while only the prewrite has arrived. */
 export function TxnRowsInCaptureLanes(props: StageRowProps & { txns: TxnRenderState }) {
   const { layout, frame, txns } = props;
-  const life = txns.lives.find((each) => txnHasId(each, txns.followed));
+  const life = txns.timelines.find((each) => txnHasId(each, txns.followed));
   if (life === undefined || txns.carried.length === 0) return null;
   return layout.lanes.flatMap((lane, i) => {
     const capture = frame.captures[i];

@@ -45,22 +45,22 @@ function segment(is: Kind, from: SimTime | null, to: SimTime | null): TxnSegment
  * Returns the steps of a transaction that the application waits for: those finished, the current one, and the prewrite if it is still to
  * come.
  */
-export function txnStepsClientWaitsFor(life: TxnTimeline, open: OpenTxn | undefined): TxnSegment[] {
-  const { steps, end, waits } = life;
-  const done = steps.map((step) => ofStep(step, life));
+export function txnStepsClientWaitsFor(timeline: TxnTimeline, open: OpenTxn | undefined): TxnSegment[] {
+  const { steps, end, waits } = timeline;
+  const done = steps.map((step) => ofStep(step, timeline));
   const extra = done.length - STEPS_MAX;
   const shown =
     extra <= 0
       ? done
       : [
           {
-            ...segment('earlier', life.from, steps[extra]?.to ?? null),
+            ...segment('earlier', timeline.from, steps[extra]?.to ?? null),
             name: say.txn.strip.first(extra + 1),
             where: '',
           },
           ...done.slice(extra + 1),
         ];
-  const from = steps.at(-1)?.to ?? life.from;
+  const from = steps.at(-1)?.to ?? timeline.from;
   if (end !== null)
     return end.is === 'unknown' || end.is === 'abandoned'
       ? [...shown, segment('abandoned', from, null)]

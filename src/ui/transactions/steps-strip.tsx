@@ -11,7 +11,7 @@ import type { TxnSegment } from './segments.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 
 /** Shows a transaction's mode, commit protocol, start ts and commit ts. */
-export function TxnSummary({ life: { mode, end, startTs, commitTs } }: { life: TxnTimeline }) {
+export function TxnSummary({ timeline: { mode, end, startTs, commitTs } }: { timeline: TxnTimeline }) {
   const words = say.txn;
   const protocol = end?.is === 'committed' ? end.protocol : null;
   return (
@@ -34,17 +34,17 @@ export function TxnSummary({ life: { mode, end, startTs, commitTs } }: { life: T
  * start while it is running.
  */
 export function TxnStepsStrip({
-  life,
+  timeline,
   frame,
   state: { cursor },
-}: Pick<StageRowProps, 'frame' | 'state'> & { life: TxnTimeline }) {
+}: Pick<StageRowProps, 'frame' | 'state'> & { timeline: TxnTimeline }) {
   const words = say.txn.strip;
-  const { end } = life;
+  const { end } = timeline;
   const before = txnStepsClientWaitsFor(
-    life,
-    frame.transactions?.open.find(({ startTs }) => startTs === life.startTs),
+    timeline,
+    frame.transactions?.open.find(({ startTs }) => startTs === timeline.startTs),
   );
-  const after = segmentsAfterCommit(life, frame.changefeeds.length);
+  const after = segmentsAfterCommit(timeline, frame.changefeeds.length);
   const last = after.at(-1);
   const hasEnded = end !== null && end.is !== 'unknown';
   return (
@@ -52,7 +52,7 @@ export function TxnStepsStrip({
       <div className="txn-group" data-side="before">
         <p>
           {hasEnded ? words.waited : words.waits}{' '}
-          <b>{briefDuration(Math.max(0, (hasEnded ? end.at : cursor) - life.from))}</b>
+          <b>{briefDuration(Math.max(0, (hasEnded ? end.at : cursor) - timeline.from))}</b>
         </p>
         <Segments segments={before} now={cursor} />
       </div>
@@ -119,9 +119,9 @@ function Segments({ segments, now }: { segments: readonly TxnSegment[]; now: Sim
 
 /** For each target database, shows a tile for each downstream transaction that carried some of this transaction's rows. */
 export function DownstreamTxnTiles({
-  life: { copies, rows },
+  timeline: { copies, rows },
   frame,
-}: Pick<StageRowProps, 'frame'> & { life: TxnTimeline }) {
+}: Pick<StageRowProps, 'frame'> & { timeline: TxnTimeline }) {
   return sqlTargetsShownForTxn(frame, rows).map(({ changefeed, process }) => {
     const pieces: TxnReplication['pieces'] =
       copies.find((copy) => copy.changefeed === changefeed)?.pieces ?? [];

@@ -32,12 +32,12 @@ export function firstFittingText(choices: readonly string[], room: number, unit:
 }
 
 /** Describes what a transaction is doing now, for its label (pill) in the client's row. */
-export function txnStateText({ open, life, wait, leaderLocks }: DrawnTxn, now: SimTime): string {
+export function txnStateText({ open, timeline, wait, leaderLocks }: DrawnTxn, now: SimTime): string {
   const words = say.txn.state;
   if (wait !== undefined) return wait.isDeadlock ? words.deadlock : words.waits(rowName(wait.key));
   if (open === undefined) {
     if (leaderLocks.length > 0) return words.gone;
-    return life?.end?.is === 'aborted' ? say.txn.strip.ends.aborted : words.committed;
+    return timeline?.end?.is === 'aborted' ? say.txn.strip.ends.aborted : words.committed;
   }
   const [locks, isLarge] = [countPrewritten(leaderLocks), open.keys > FEW_ROWS];
   const byPhase: Readonly<Record<TxnPhase, string>> = {

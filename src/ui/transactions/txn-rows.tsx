@@ -88,7 +88,7 @@ function Strip({ box, ...props }: Props & { box: Rect }) {
 function Followed({ id, ...props }: Props & { id: string }) {
   const { txns, layout, state } = props;
   const words = say.txn.strip;
-  const life = txns.lives.find((each) => txnHasId(each, id));
+  const life = txns.timelines.find((each) => txnHasId(each, id));
   const title = life === undefined ? id : titleOfTxn(life);
   const isPlanned = state.commands.some(
     (each) => each.do === 'txnBegin' && each.txn === id && each.at >= state.cursor,
@@ -109,14 +109,14 @@ function Followed({ id, ...props }: Props & { id: string }) {
         >
           {life?.name === null ? sentenceCase(title) : words.following(say.txn.quoted(title))}
         </StageButton>
-        {life !== undefined && <TxnSummary life={life} />}
+        {life !== undefined && <TxnSummary timeline={life} />}
       </div>
       {life === undefined ? (
         <p className="txn-note">{isPlanned ? words.notYet : words.unknown}</p>
       ) : (
         <>
-          <TxnStepsStrip {...props} life={life} />
-          <DownstreamTxnTiles {...props} life={life} />
+          <TxnStepsStrip {...props} timeline={life} />
+          <DownstreamTxnTiles {...props} timeline={life} />
         </>
       )}
     </div>

@@ -40,8 +40,9 @@ export function TxnTimelineChart({
     layout,
     state: { cursor: now },
   } = props;
-  const named = txns.lives.filter(({ name }) => name !== null);
-  const rank = (life: TxnTimeline) => Number(txnHasId(life, txns.followed)) * 2 + Number(life.end === null);
+  const named = txns.timelines.filter(({ name }) => name !== null);
+  const rank = (timeline: TxnTimeline) =>
+    Number(txnHasId(timeline, txns.followed)) * 2 + Number(timeline.end === null);
   const kept = named.toSorted((a, b) => rank(a) - rank(b)).slice(-ROWS_MAX);
   const lives = named.filter((life) => kept.includes(life));
   if (lives.length === 0) return <p className="txn-note">{say.txn.strip.none}</p>;
@@ -74,7 +75,7 @@ export function TxnTimelineChart({
           key={life.name}
           {...props}
           txns={txns}
-          life={life}
+          timeline={life}
           xOf={xOf}
           left={left}
           box={rect(0, 6 + i * rowH, box.w - 8, rowH)}
@@ -94,18 +95,18 @@ function copiedAt({ copies }: TxnTimeline): SimTime | null {
   return done.length > 0 && done.length === copies.length ? Math.max(...done) : null;
 }
 
-function lastMomentOf(life: TxnTimeline, now: SimTime): SimTime {
-  const { end, hold, passedAt } = life;
+function lastMomentOf(timeline: TxnTimeline, now: SimTime): SimTime {
+  const { end, hold, passedAt } = timeline;
   if (end === null || end.is === 'abandoned') return now;
   return Math.min(
     now,
-    Math.max(end.at, hold === null ? 0 : (hold.to ?? now), copiedAt(life) ?? passedAt ?? 0),
+    Math.max(end.at, hold === null ? 0 : (hold.to ?? now), copiedAt(timeline) ?? passedAt ?? 0),
   );
 }
 
-function phasesOf(life: TxnTimeline, all: readonly TxnTimeline[], now: SimTime): Phase[] {
+function phasesOf(timeline: TxnTimeline, all: readonly TxnTimeline[], now: SimTime): Phase[] {
   const words = say.txn.line;
-  const { firstLockAt, hold, end, waits, rows } = life;
+  const { firstLockAt, hold, end, waits, rows } = timeline;
   const phases: Phase[] = [];
   if (firstLockAt !== null)
     phases.push({
@@ -127,7 +128,7 @@ function phasesOf(life: TxnTimeline, all: readonly TxnTimeline[], now: SimTime):
       words: words.waits(say.txn.quoted(titleOfTxn(holder)), (to ?? now) - from),
     });
   }
-  const copied = copiedAt(life);
+  const copied = copiedAt(timeline);
   if (end !== null && copied !== null)
     phases.push({
       is: 'delivery',
@@ -171,7 +172,7 @@ function clearUntil({ is, from, to }: Phase, { waits, lost }: TxnTimeline): SimT
 }
 
 function Row({
-  life,
+  timeline,
   box,
   left,
   xOf,
@@ -181,7 +182,7 @@ function Row({
   state: { cursor: now },
 }: StageRowProps & {
   txns: TxnRenderState;
-  life: TxnTimeline;
+  timeline: TxnTimeline;
   box: Rect;
   left: number;
   xOf: (at: SimTime) => number;
@@ -191,29 +192,29 @@ function Row({
   const isTall = box.h >= 50;
   const barH = Math.min(Math.max(20, 26 * unit), box.h - 8);
   const y = box.y + (box.h - barH) / 2 - (isTall ? 0 : 2);
-  const phases = phasesOf(life, txns.lives, now);
-  const colour = `txn-${colourOfTxn(life.name, txns.names)}`;
-  const right = xOf(lastMomentOf(life, now)) + 6;
-  const ending = endWords(life);
+  const phases = phasesOf(timeline, txns.timelines, now);
+  const colour = `txn-${colourOfTxn(timeline.name, txns.names)}`;
+  const right = xOf(lastMomentOf(timeline, now)) + 6;
+  const ending = endWords(timeline);
   const rows =
-    frame.transactions?.open.find(({ startTs }) => startTs === life.startTs && startTs !== TS_ZERO)?.keys ??
-    life.rows;
-  const told = [say.txn.rows(rows), ...phases.map((phase) => phase.words[0]), ending[0]]
+    frame.transactions?.open.find(({ startTs }) => startTs === timeline.startTs && startTs !== TS_ZERO)
+      ?.keys ?? timeline.rows;
+  const text = [say.txn.rows(rows), ...phases.map((phase) => phase.words[0]), ending[0]]
     .filter(Boolean)
     .join('; ');
-  const [heartbeat] = life.heartbeats;
-  const isAhead = life.end === null && life.hold !== null && !isCompact;
+  const [heartbeat] = timeline.heartbeats;
+  const isAhead = timeline.end === null && timeline.hold !== null && !isCompact;
   return (
     <>
       <StageButton
-        target={refTo.txn(life)}
-        name={say.txn.spoken(say.txn.state.of(titleOfTxn(life), told))}
+        target={refTo.txn(timeline)}
+        name={say.txn.spoken(say.txn.state.of(titleOfTxn(timeline), text))}
         className={`txn-name ${colour}`}
         state={isTall ? 'tall' : undefined}
-        hasActions={life.end === null}
+        hasActions={timeline.end === null}
         box={rect(4, box.y, left - 10, box.h)}
       >
-        <b className="truncate">{titleOfTxn(life)}</b>{' '}
+        <b className="truncate">{titleOfTxn(timeline)}</b>{' '}
         {(isTall || !isCompact) && <small>{say.txn.rows(rows)}</small>}
       </StageButton>
       <div aria-hidden="true" className={`txn-phases ${colour}`}>
@@ -222,24 +223,24 @@ function Row({
           const bar = rect(xOf(from), y, Math.max(3, xOf(to) - xOf(from)), barH);
           return (
             <span key={`${is} ${from}`} data-phase={is} title={choices[0]} style={rectStyle(bar)}>
-              {firstFittingText(choices, xOf(clearUntil(phase, life)) - bar.x - 12, unit)}
+              {firstFittingText(choices, xOf(clearUntil(phase, timeline)) - bar.x - 12, unit)}
             </span>
           );
         })}
-        {life.heartbeats.slice(-HEARTBEATS_MAX).map((at) => (
+        {timeline.heartbeats.slice(-HEARTBEATS_MAX).map((at) => (
           <i key={at} style={{ left: xOf(at) - 2, top: y + barH + (isTall ? 5 : 1) }} />
         ))}
         {isTall &&
           heartbeat !== undefined &&
           xOf(heartbeat) - left > txnLabelWidth(words.heartbeats, unit) - 8 &&
-          life === txns.lives.find(({ heartbeats }) => heartbeats.length > 0) && (
+          timeline === txns.timelines.find(({ heartbeats }) => heartbeats.length > 0) && (
             <small style={{ left: xOf(heartbeat) - 6, top: y + barH, translate: '-100%' }}>
               {words.heartbeats}
             </small>
           )}
         {isTall &&
           !isCompact &&
-          life.statements
+          timeline.statements
             .filter(
               ({ at }, i, all) => xOf(all[i + 1]?.at ?? Infinity) - xOf(at) > 50 || i === all.length - 1,
             )
@@ -248,12 +249,12 @@ function Row({
                 {is.toUpperCase()}
               </small>
             ))}
-        {life.lost.slice(0, 1).map(({ at }) => (
+        {timeline.lost.slice(0, 1).map(({ at }) => (
           <b key={at} data-lost="" style={{ left: xOf(at), top: y - 3, height: barH + 6 }}>
             {right - xOf(at) > 80 && <span>{words.lost}</span>}
           </b>
         ))}
-        <p style={rectStyle(rect(right, y, box.w - right, barH))} data-end={life.end?.is}>
+        <p style={rectStyle(rect(right, y, box.w - right, barH))} data-end={timeline.end?.is}>
           {isAhead
             ? words.ahead
                 .slice(0, frame.changefeeds.length > 0 ? 3 : 1)

@@ -72,7 +72,7 @@ export function useNarrative(state: UiState): Narrative {
   // The narration of a command begins in the animation frame in which the playhead reaches it, which may be later than the frame that React
   // shows.
   return useMemo(() => {
-    const told = narrate(withClick(state), state.frame, state.cursor);
-    return { ...told, words: state.ownCaption ?? told.words };
+    const description = narrate(withClick(state), state.frame, state.cursor);
+    return { ...description, words: state.ownCaption ?? description.words };
   }, [state]);
 }

@@ -14,9 +14,9 @@ export function lagSentence({ of, id, at, us, rows }: LagWaterfall, names: Names
   const longest = rows
     .filter(({ cause }) => cause !== null)
     .sort((a, b) => totalDurationOf(b.bars) - totalDurationOf(a.bars));
-  const told = [longest[0], longest.find(({ isFailure }) => isFailure)];
+  const reported = [longest[0], longest.find(({ isFailure }) => isFailure)];
   const causes = rows.flatMap((row) =>
-    row.cause !== null && told.includes(row)
+    row.cause !== null && reported.includes(row)
       ? hindered(briefDuration(totalDurationOf(row.bars)), describeCause(row.cause.says, names))
       : [],
   );

@@ -12,7 +12,7 @@ import { tell, lazyStrings } from '../strings/index.ts';
  * A fault or other obstacle, or the error of a retried attempt, is named as the reason for a write's latency only if it took at least this
  * share of the latency.
  */
-const TELLING_SHARE = 1 / 4;
+const RELEVANT_SHARE = 1 / 4;
 const WHOLE_SHARE = 0.95;
 
 type Names = Pick<Frame, 'azs' | 'tables'>;
@@ -33,7 +33,7 @@ export function latencySentence(write: WriteLatencyWaterfall, names: Names): str
 
 /**
  * Returns the main reason for a write's latency: an obstacle, else the error that failed the write, else its costliest error, else its
- * longest wait. An obstacle or a retried error counts only from `TELLING_SHARE` of the latency on.
+ * longest wait. An obstacle or a retried error counts only from `RELEVANT_SHARE` of the latency on.
  */
 function reasonOf(write: WriteLatencyWaterfall, names: Names): string | null {
   const { obstacle, error, rows } = write;
@@ -41,7 +41,7 @@ function reasonOf(write: WriteLatencyWaterfall, names: Names): string | null {
   const us = write.to - write.at;
   // For a write that fails at once, omit how long it was blocked: that short time would be misread as the length of the outage.
   const failsAtOnce = error !== null && us < WAIT_THRESHOLD_US;
-  if (obstacle !== null && obstacle.us >= TELLING_SHARE * us)
+  if (obstacle !== null && obstacle.us >= RELEVANT_SHARE * us)
     return words.hindered(
       failsAtOnce || obstacle.us >= WHOLE_SHARE * us ? null : briefDuration(obstacle.us),
       describeCause(obstacle.says, names),
@@ -50,7 +50,7 @@ function reasonOf(write: WriteLatencyWaterfall, names: Names): string | null {
   const lost = longest(
     rows.flatMap((row) => (row.error === null ? [] : { error: row.error, us: totalDurationOf(row.bars) })),
   );
-  if (lost !== undefined && lost.us >= TELLING_SHARE * us)
+  if (lost !== undefined && lost.us >= RELEVANT_SHARE * us)
     return words.lost(formatDuration(lost.us), tell(lost.error));
   const wait = longest(waitTotalsOf(write));
   return wait === undefined ? null : words.spent(formatDuration(wait.us), words.waits[wait.is].spent);

@@ -54,7 +54,7 @@ function LinkNote() {
   const { store } = usePage();
   const { note, sender, isEmbedded } = useUi((state) => ({
     note: state.linkNote,
-    sender: state.sender,
+    sender: state.linkRelease,
     isEmbedded: state.embed !== null,
   }));
   const close = () => store.setState({ linkNote: null });

@@ -10,12 +10,12 @@ const STILL_MS = 2_000;
 /** In full-screen mode, as in a talk, everything is drawn larger by this factor. */
 const TALK = 1.12;
 
-function listen(told: () => void): () => void {
-  document.addEventListener('fullscreenchange', told);
-  window.addEventListener('resize', told);
+function listen(listener: () => void): () => void {
+  document.addEventListener('fullscreenchange', listener);
+  window.addEventListener('resize', listener);
   return () => {
-    document.removeEventListener('fullscreenchange', told);
-    window.removeEventListener('resize', told);
+    document.removeEventListener('fullscreenchange', listener);
+    window.removeEventListener('resize', listener);
   };
 }
 

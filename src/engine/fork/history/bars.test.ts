@@ -402,8 +402,8 @@ describe('a lease', () => {
     more = [testCard(0, '')],
   ) {
     const { records, cards } = parseTestTrace(`* 1 store-1 ts.flushed region=1\n${text}`);
-    const focus = raceDiagramScopeOfTrace({ records, cards: [...cards, ...more] }, origin);
-    return buildStateBars(records, changes, origin.at, focus).flatMap((bar) =>
+    const scope = raceDiagramScopeOfTrace({ records, cards: [...cards, ...more] }, origin);
+    return buildStateBars(records, changes, origin.at, scope).flatMap((bar) =>
       bar.state === 'lease' ? brief(bar) : [],
     );
   }

@@ -16,42 +16,42 @@ export type RaceDiagramBarWithTrace<State extends RaceStateId = RaceStateId> = E
   readonly last: TraceRecord | null;
 };
 
-/** Returns a timeline bar for every process state that is relevant to the violation (`focus`), up to the time `end`. */
+/** Returns a timeline bar for every process state that is relevant to the violation (`scope`), up to the time `end`. */
 export function buildStateBars(
   records: readonly TraceRecord[],
   leases: readonly LeaseChange[],
   end: SimTime,
-  focus: RaceDiagramScope,
+  scope: RaceDiagramScope,
 ): RaceDiagramBarWithTrace[] {
   const recorded = (Object.keys(STATE_BAR_SPECS) as TracedRaceStateId[]).flatMap((state) =>
-    follow(state, records, focus),
+    follow(state, records, scope),
   );
   return [
     ...recorded.map((bar) => withSubscriber(bar, records)),
     ...recorded.flatMap((bar) => (bar.state === 'lock' ? lostLock(bar, records) : [])),
-    ...leaseBars(leases, records, end, focus),
+    ...leaseBars(leases, records, end, scope),
   ];
 }
 
 function follow<State extends TracedRaceStateId>(
   state: State,
   records: readonly TraceRecord[],
-  focus: RaceDiagramScope,
+  scope: RaceDiagramScope,
 ): RaceDiagramBarWithTrace[] {
   const { when, begins, lane, ends }: StateBarSpec<State> = STATE_BAR_SPECS[state];
-  if (!when(focus)) return [];
+  if (!when(scope)) return [];
   const bars: (RaceDiagramBarOf<State> & { item: number; to: SimTime | null; last: TraceRecord | null })[] =
     [];
   let open: typeof bars = [];
   for (const record of records) {
-    for (const bar of open) if (ends(record, bar, focus)) Object.assign(bar, { to: record.at, last: record });
+    for (const bar of open) if (ends(record, bar, scope)) Object.assign(bar, { to: record.at, last: record });
     open = open.filter(({ to }) => to === null);
-    const event = begins(record, focus);
+    const event = begins(record, scope);
     if (event === false) continue;
     const bar = {
       state,
       event,
-      lane: lane?.(event, focus) ?? record.by,
+      lane: lane?.(event, scope) ?? record.by,
       from: record.at,
       to: null,
       item: record.item,
@@ -113,13 +113,13 @@ function leaseBars(
   changes: readonly LeaseChange[],
   records: readonly TraceRecord[],
   end: SimTime,
-  focus: RaceDiagramScope,
+  scope: RaceDiagramScope,
 ): RaceDiagramBarWithTrace[] {
-  if (!isLeaseCheck(focus.harm)) return [];
-  const holders = holdersIn(focus);
+  if (!isLeaseCheck(scope.violationId)) return [];
+  const holders = holdersIn(scope);
   const bars: (RaceDiagramBarWithTrace<'lease'> & { readonly to: SimTime })[] = [];
   for (const { at, by: lane, item, region, until } of changes) {
-    if (at > end || !holders.includes(lane) || !focus.regions.has(region)) continue;
+    if (at > end || !holders.includes(lane) || !scope.regions.has(region)) continue;
     const i = bars.findLastIndex((bar) => bar.lane === lane && bar.event.region === region);
     const known = bars[i];
     if (known !== undefined && known.to > at) bars[i] = { ...known, to: Math.max(at, until) };

@@ -22,13 +22,13 @@ function differences(
   { origin = STALE_READ, instead = [], overlaps = [] }: Given = {},
 ) {
   const search = fakeSearchResult(broken, saved);
-  const focus = raceDiagramScopeOfTrace(search, origin);
+  const scope = raceDiagramScopeOfTrace(search, origin);
   return differencesWithRuleOn(
     search,
     instead,
-    buildStateBars(search.records, [], origin.at, focus),
+    buildStateBars(search.records, [], origin.at, scope),
     overlaps,
-    focus,
+    scope,
   );
 }
 

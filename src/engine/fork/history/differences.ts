@@ -38,17 +38,17 @@ export function differencesWithRuleOn(
   instead: readonly ExplanationCard[],
   bars: readonly RaceDiagramBar[],
   overlaps: readonly ForbiddenStateOverlap[],
-  focus: RaceDiagramScope,
+  scope: RaceDiagramScope,
 ): DifferenceWithRuleOn[] {
   if (step === null) return [];
   const later = saved.records.filter(({ n }) => n >= step.n);
   const leases = [...broken.leases.filter(({ at }) => at < step.at), ...saved.leases];
-  const end = focus.origin.at;
+  const end = scope.origin.at;
   const others = buildStateBars(
-    [...focus.past.filter(({ n }) => n < step.n), ...later],
+    [...scope.past.filter(({ n }) => n < step.n), ...later],
     leases,
     end + VIOLATION_GRACE_US,
-    focus,
+    scope,
   );
   const ofBars = bars.flatMap((bar, i): DifferenceWithRuleOn[] => {
     const isRival = bar.state === 'leads' || bar.state === 'replicates';
@@ -69,21 +69,21 @@ export function differencesWithRuleOn(
   const own = instead.flatMap(({ process: lane, at, events }) =>
     events.map((event): DifferenceWithRuleOn => ({ is: 'event', lane, at, event })),
   );
-  const fate = fateOf(focus, later, step.at).filter(
+  const outcome = outcomeOf(scope, later, step.at).filter(
     (each) =>
       !own.some(
         (known) =>
           known.is === 'event' &&
-          known.event.kind === (each.is === 'event' ? each.event : harmedIn(focus)?.event)?.kind,
+          known.event.kind === (each.is === 'event' ? each.event : harmedIn(scope)?.event)?.kind,
       ),
   );
   // Do not report a missing event if the state that it begins is already reported as missing.
-  const isTold = (each: DifferenceWithRuleOn) =>
+  const isReported = (each: DifferenceWithRuleOn) =>
     each.is === 'no-event' &&
     ofBars.some(
-      (other) => other.is === 'no-bar' && bars[other.bar]?.event === focus.cards[each.card]?.events[0],
+      (other) => other.is === 'no-bar' && bars[other.bar]?.event === scope.cards[each.card]?.events[0],
     );
-  return [...own, ...ofBars, ...fate.filter((each) => !isTold(each))].slice(0, DIFFERENCES_MAX);
+  return [...own, ...ofBars, ...outcome.filter((each) => !isReported(each))].slice(0, DIFFERENCES_MAX);
 }
 
 /**
@@ -101,13 +101,13 @@ function harmedIn({
   return event && { card, event };
 }
 
-function fateOf(
-  focus: RaceDiagramScope,
+function outcomeOf(
+  scope: RaceDiagramScope,
   later: readonly TraceRecord[],
   stepAt: number,
 ): DifferenceWithRuleOn[] {
-  const harmed = harmedIn(focus);
-  const { at = -1, process } = focus.cards[harmed?.card ?? -1] ?? {};
+  const harmed = harmedIn(scope);
+  const { at = -1, process } = scope.cards[harmed?.card ?? -1] ?? {};
   if (harmed === undefined || at < stepAt) return [];
   const { card, event } = harmed;
   if (event.kind === 'client.acked') {
@@ -121,7 +121,7 @@ function fateOf(
         return identityOf(answer) === identityOf(event)
           ? []
           : [{ is: 'event', lane, at: answeredAt, event: answer }];
-    const isAsked = [...focus.past.filter((each) => each.at < stepAt), ...later].some(
+    const isAsked = [...scope.past.filter((each) => each.at < stepAt), ...later].some(
       (each) =>
         isEventOfKind(each.event, 'client.invoked') &&
         each.event.request === event.request &&

@@ -61,22 +61,22 @@ export function buildRaceDiagram(
   origin: TimedViolation,
 ): RaceDiagramData | null {
   const { records, leases, items } = found.broken;
-  const focus = new RaceDiagramScope(cards, origin, recordsBeforeViolation(records, origin));
-  const all = buildStateBars(focus.past, leases, origin.at, focus).filter((bar) => touchesCard(bar, focus));
-  const arriving = raceDiagramMessages(arrows, all, items, focus);
+  const scope = new RaceDiagramScope(cards, origin, recordsBeforeViolation(records, origin));
+  const all = buildStateBars(scope.past, leases, origin.at, scope).filter((bar) => touchesCard(bar, scope));
+  const arriving = raceDiagramMessages(arrows, all, items, scope);
   const brought = all.filter(
     ({ state }) => state !== 'lease' && state !== 'lost-lock' && STATE_BAR_SPECS[state].bringsLane,
   );
   const lanes = [
     ...new Set([
-      ...focus.lanes,
+      ...scope.lanes,
       ...brought.map(({ lane }) => lane),
       ...arriving.flatMap(({ from, to }) => [from, to]),
     ]),
   ];
   const shown = all.filter(({ lane }) => lanes.includes(lane));
-  const overlaps = overlapsOf(shown, focus);
-  if (lanes.length > LANES_MAX || shown.length > BARS_MAX || !isRace(shown, arriving, overlaps, focus))
+  const overlaps = overlapsOf(shown, scope);
+  if (lanes.length > LANES_MAX || shown.length > BARS_MAX || !isRace(shown, arriving, overlaps, scope))
     return null;
   const bars = shown.map(({ item: _item, last: _last, ...bar }): RaceDiagramBar => bar);
   return {
@@ -84,13 +84,13 @@ export function buildRaceDiagram(
     bars,
     flights: arriving,
     overlaps,
-    differences: differencesWithRuleOn(found, instead, bars, overlaps, focus),
-    key: focus.key,
+    differences: differencesWithRuleOn(found, instead, bars, overlaps, scope),
+    key: scope.key,
   };
 }
 
-function touchesCard(bar: RaceDiagramBarWithTrace, focus: RaceDiagramScope): boolean {
-  const { cards, origin } = focus;
+function touchesCard(bar: RaceDiagramBarWithTrace, scope: RaceDiagramScope): boolean {
+  const { cards, origin } = scope;
   const to = bar.to ?? origin.at;
   const holds = ({ at }: { readonly at: SimTime }) =>
     bar.from <= at && at <= to && to - bar.from > INSTANT_US;
@@ -106,26 +106,26 @@ function touchesCard(bar: RaceDiagramBarWithTrace, focus: RaceDiagramScope): boo
       )
     );
   // When a peer keeps campaigning, every term of its election is drawn.
-  if (bar.state === 'asks' && bar.from >= (cards[0]?.at ?? 0) && focus.isOf('leader-calm')) return true;
+  if (bar.state === 'asks' && bar.from >= (cards[0]?.at ?? 0) && scope.isOf('leader-calm')) return true;
   const isOwn =
-    focus.isOnCard(bar.event) ||
-    (bar.last !== null && focus.isOnCard(bar.last.event) && to - bar.from > 1_000);
+    scope.isOnCard(bar.event) ||
+    (bar.last !== null && scope.isOnCard(bar.last.event) && to - bar.from > 1_000);
   return isOwn || cards.some(holds);
 }
 
 function overlapsOf(
   bars: readonly RaceDiagramBarWithTrace[],
-  focus: RaceDiagramScope,
+  scope: RaceDiagramScope,
 ): ForbiddenStateOverlap[] {
-  const end = focus.origin.at;
+  const end = scope.origin.at;
   // A leader that has applied a merge also leads the keys of the source Region.
   const claimOf = (bar: RaceDiagramBarWithTrace): string | null => {
-    if (bar.state === 'merged') return leadsAt(bar, focus) ? `leads ${bar.event.source}` : null;
+    if (bar.state === 'merged') return leadsAt(bar, scope) ? `leads ${bar.event.source}` : null;
     if (!EXCLUSIVE.includes(bar.state)) return null;
     return bar.state === 'leads' ? `leads ${bar.event.region}` : bar.state;
   };
   const until = (bar: RaceDiagramBarWithTrace) =>
-    (bar.state === 'merged' ? (leadsUntil(bar, focus) ?? bar.to) : bar.to) ?? Infinity;
+    (bar.state === 'merged' ? (leadsUntil(bar, scope) ?? bar.to) : bar.to) ?? Infinity;
   return bars.flatMap((a, i) =>
     bars.flatMap((b, j): ForbiddenStateOverlap[] => {
       const [from, to] = [Math.max(a.from, b.from), Math.min(until(a), until(b))];
@@ -146,10 +146,10 @@ function rolesOf({ lane, event: { region } }: RaceDiagramBarWithTrace<'merged'>,
   });
 }
 
-const leadsAt = (bar: RaceDiagramBarWithTrace<'merged'>, focus: RaceDiagramScope) =>
-  rolesOf(bar, focus).findLast(({ at }) => at <= bar.from)?.role === 'leader';
-const leadsUntil = (bar: RaceDiagramBarWithTrace<'merged'>, focus: RaceDiagramScope) =>
-  rolesOf(bar, focus).find(({ at }) => at > bar.from)?.at;
+const leadsAt = (bar: RaceDiagramBarWithTrace<'merged'>, scope: RaceDiagramScope) =>
+  rolesOf(bar, scope).findLast(({ at }) => at <= bar.from)?.role === 'leader';
+const leadsUntil = (bar: RaceDiagramBarWithTrace<'merged'>, scope: RaceDiagramScope) =>
+  rolesOf(bar, scope).find(({ at }) => at > bar.from)?.at;
 
 /**
  * True if the violation comes from a race. Any of these counts: two processes hold an exclusive state at once; a slow message is in flight

@@ -21,12 +21,12 @@ function flights(text: string, { arrow = [], last, items = {} }: Given) {
   const cards = trace.cards.map((card, i, all) =>
     last !== undefined && i === all.length - 1 ? { ...card, messages: [last] } : card,
   );
-  const focus = raceDiagramScopeOfTrace({ ...trace, cards }, LOSS);
+  const scope = raceDiagramScopeOfTrace({ ...trace, cards }, LOSS);
   return raceDiagramMessages(
     [{ from: 0, to: 1, messages: arrow }],
-    buildStateBars(trace.records, [], LOSS.at, focus),
+    buildStateBars(trace.records, [], LOSS.at, scope),
     queueItemMap(items),
-    focus,
+    scope,
   );
 }
 

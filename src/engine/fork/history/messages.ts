@@ -28,24 +28,24 @@ export function raceDiagramMessages(
   arrows: readonly ExplanationArrow[],
   bars: readonly RaceDiagramBarWithTrace[],
   items: ReadonlyMap<number, HandledQueueItem>,
-  focus: RaceDiagramScope,
+  scope: RaceDiagramScope,
 ): RaceDiagramMessage[] {
   // A message to a frozen process waits in its socket, so its delay is not the network's.
   const isHeld = ({ to, at }: SentMessage) =>
     bars.some((bar) => bar.state === 'frozen' && bar.lane === to && bar.to === at);
-  const first = focus.cards[0]?.at ?? 0;
+  const first = scope.cards[0]?.at ?? 0;
   const all = [
     ...arrows.flatMap(({ messages }) =>
       (messages.length === 1 || messages.some(isSlowMessage)) && !messages.some(isHeld) ? messages : [],
     ),
-    ...focus.cards.flatMap((card) => ofCard(card, items, focus)),
+    ...scope.cards.flatMap((card) => ofCard(card, items, scope)),
     ...bars.flatMap(({ state, from, item }) =>
       (state === 'lease' || state === 'scans') && from > first
         ? causalMessageChainTo(items, item, []).messages.slice(-1).filter(isSlowMessage)
         : [],
     ),
   ].filter(
-    (each) => each.from !== 'console' && each.from !== each.to && each.at <= focus.origin.at && !isHeld(each),
+    (each) => each.from !== 'console' && each.from !== each.to && each.at <= scope.origin.at && !isHeld(each),
   );
   const isSame = (a: SentMessage, b: SentMessage) =>
     a.from === b.from && a.to === b.to && a.sentAt === b.sentAt;
@@ -53,16 +53,16 @@ export function raceDiagramMessages(
     .filter((message) => all.find((each) => isSame(each, message)) === message)
     .map(({ kind, from, to, sentAt, at, batch = [] }) => ({
       ...{ kind, from, to, sentAt, at },
-      types: batch.flatMap(([region, type]) => (focus.regions.has(region) ? type : [])),
+      types: batch.flatMap(([region, type]) => (scope.regions.has(region) ? type : [])),
     }));
 }
 
 function ofCard(
   { events: [event], messages, isStep }: ExplanationCard,
   items: ReadonlyMap<number, HandledQueueItem>,
-  focus: RaceDiagramScope,
+  scope: RaceDiagramScope,
 ): SentMessage[] {
-  const record = focus.past.find((each) => each.event === event);
+  const record = scope.past.find((each) => each.event === event);
   const last = messages.slice(-1);
   if (event === undefined || record === undefined) return isStep ? last.filter(isSlowMessage) : [];
   if (isEventOfKind(event, 'cdc.resolved', 'cdc.sent')) {

@@ -9,7 +9,7 @@ import { recordsOfKind } from '../evidence-finders.ts';
  */
 export class RaceDiagramScope {
   /** The id of the violation's statement, such as `linearizability.read`. */
-  readonly harm: string;
+  readonly violationId: string;
   /** The key that both the violation and its explanation name, or else the explanation's first key; '' if the explanation has none. */
   readonly key: string;
   readonly regions: ReadonlySet<RegionId>;
@@ -30,7 +30,7 @@ export class RaceDiagramScope {
       ...(event.kind === 'region.merge-committed' ? [event.source] : []),
     ]);
     this.events = events;
-    this.harm = origin.says[0];
+    this.violationId = origin.says[0];
     this.key = keys.find((key) => named.includes(key)) ?? keys[0] ?? '';
     const written = recordsOfKind(past, 'raw.proposed').findLast(
       ({ event }) => event.key === this.key && event.cluster === 'upstream',
@@ -55,7 +55,7 @@ export class RaceDiagramScope {
 
   /** True if the violation's id starts with one of `starts`, which are names of checks or whole ids. */
   isOf(...starts: readonly string[]): boolean {
-    return starts.some((start) => this.harm.startsWith(start));
+    return starts.some((start) => this.violationId.startsWith(start));
   }
 
   /** True if the violation's explanation shows a write to the downstream cluster, which means that the fault lies after the capture. */

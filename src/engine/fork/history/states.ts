@@ -14,12 +14,12 @@ export interface UnfinishedStateBar<State extends RaceStateId = RaceStateId> {
 
 export interface StateBarSpec<State extends RaceStateId> {
   /** True if this kind of process state can help to explain the violation, and so belongs in its race diagram. */
-  readonly when: (focus: RaceDiagramScope) => boolean;
+  readonly when: (scope: RaceDiagramScope) => boolean;
   /** Returns the trace record's event if a process enters this state with it, and false otherwise. */
-  readonly begins: (record: TraceRecord, focus: RaceDiagramScope) => StartEventByRaceState[State] | false;
+  readonly begins: (record: TraceRecord, scope: RaceDiagramScope) => StartEventByRaceState[State] | false;
   /** Returns the process in whose lane of the race diagram this state is drawn. By default that is the process that traced the record. */
-  readonly lane?: (event: StartEventByRaceState[State], focus: RaceDiagramScope) => ProcessId;
-  readonly ends: (record: TraceRecord, bar: UnfinishedStateBar<State>, focus: RaceDiagramScope) => boolean;
+  readonly lane?: (event: StartEventByRaceState[State], scope: RaceDiagramScope) => ProcessId;
+  readonly ends: (record: TraceRecord, bar: UnfinishedStateBar<State>, scope: RaceDiagramScope) => boolean;
   /** If set, a process in this state gets a lane in the race diagram even if no event in the violation's explanation is about it. */
   readonly bringsLane?: true;
 }
@@ -60,19 +60,19 @@ const ofFeed = (
   event.requestId === bar.event.requestId;
 
 /** True if the record is by an upstream store, and the Region is one that the violation concerns. */
-const isHarmed = ({ by }: TraceRecord, { region }: { readonly region: number }, focus: RaceDiagramScope) =>
-  focus.regions.has(region) && by.startsWith('store-');
+const isHarmed = ({ by }: TraceRecord, { region }: { readonly region: number }, scope: RaceDiagramScope) =>
+  scope.regions.has(region) && by.startsWith('store-');
 
 const onCard =
   <Kind extends TraceKind>(...kinds: readonly Kind[]) =>
-  ({ event }: TraceRecord, focus: RaceDiagramScope) =>
-    isEventOfKind(event, ...kinds) && focus.isOnCard(event) && event;
+  ({ event }: TraceRecord, scope: RaceDiagramScope) =>
+    isEventOfKind(event, ...kinds) && scope.isOnCard(event) && event;
 
-const upstreamWrite = ({ event }: TraceRecord, focus: RaceDiagramScope) =>
+const upstreamWrite = ({ event }: TraceRecord, scope: RaceDiagramScope) =>
   isEventOfKind(event, ...WRITE_EVENT_KINDS) &&
   event.sourceTs === 0 &&
-  event.key === focus.key &&
-  focus.isOnCard(event) &&
+  event.key === scope.key &&
+  scope.isOnCard(event) &&
   event;
 
 /**
@@ -82,32 +82,32 @@ const upstreamWrite = ({ event }: TraceRecord, focus: RaceDiagramScope) =>
 export const STATE_BAR_SPECS: { readonly [State in TracedRaceStateId]: StateBarSpec<State> } = {
   leads: {
     bringsLane: true,
-    when: (focus) =>
-      focus.has('raft.role-changed', 'ts.led', 'quorum.answered') ||
-      focus.isOf(...LEASES, 'linearizability.read') ||
-      (focus.has('region.merge-committed') && focus.key !== '' && !focus.isOf('lock-exclusive')),
-    begins: (record, focus) =>
+    when: (scope) =>
+      scope.has('raft.role-changed', 'ts.led', 'quorum.answered') ||
+      scope.isOf(...LEASES, 'linearizability.read') ||
+      (scope.has('region.merge-committed') && scope.key !== '' && !scope.isOf('lock-exclusive')),
+    begins: (record, scope) =>
       isEventOfKind(record.event, 'raft.role-changed') &&
       record.event.role === 'leader' &&
-      isHarmed(record, record.event, focus) &&
+      isHarmed(record, record.event, scope) &&
       record.event,
     ends: (record, bar) =>
       dies(record, bar) || inRegion(record, bar, 'raft.role-changed', 'region.destroyed'),
   },
   asks: {
-    when: (focus) => focus.isOf(...ELECTIONS),
-    begins: (record, focus) =>
+    when: (scope) => scope.isOf(...ELECTIONS),
+    begins: (record, scope) =>
       isEventOfKind(record.event, 'raft.role-changed') &&
       record.event.role === 'candidate' &&
-      isHarmed(record, record.event, focus) &&
+      isHarmed(record, record.event, scope) &&
       record.event,
     ends: (record, bar) =>
       dies(record, bar) || inRegion(record, bar, 'raft.role-changed', 'region.destroyed'),
   },
   uncommitted: {
-    when: (focus) => focus.isOf(...LEASES),
-    begins: ({ event }, focus) =>
-      isEventOfKind(event, 'raft.role-changed') && event.role === 'leader' && focus.isOnCard(event) && event,
+    when: (scope) => scope.isOf(...LEASES),
+    begins: ({ event }, scope) =>
+      isEventOfKind(event, 'raft.role-changed') && event.role === 'leader' && scope.isOnCard(event) && event,
     ends: (record, bar) =>
       dies(record, bar) ||
       inRegion(record, bar, 'raft.role-changed') ||
@@ -117,28 +117,28 @@ export const STATE_BAR_SPECS: { readonly [State in TracedRaceStateId]: StateBarS
   },
   'leads-pd': {
     bringsLane: true,
-    when: (focus) => focus.isOf('tso-'),
+    when: (scope) => scope.isOf('tso-'),
     begins: ({ event }) => isEventOfKind(event, 'pd.elected') && event.cluster === 'upstream' && event,
     ends: (record, bar) =>
       dies(record, bar) || (record.by === bar.lane && isEventOfKind(record.event, 'pd.stepped-down')),
   },
   owner: {
     bringsLane: true,
-    when: (focus) => focus.isOf('owner-writes'),
+    when: (scope) => scope.isOf('owner-writes'),
     begins: ({ event }) => isEventOfKind(event, 'owner.elected') && event,
     ends: (record, bar) =>
       dies(record, bar) || (record.by === bar.lane && isEventOfKind(record.event, 'capture.session-lost')),
   },
   replicates: {
     bringsLane: true,
-    when: (focus) =>
-      focus.key !== '' &&
-      (focus.has('span.table-state', 'capture.gone') || (focus.hasCopies && focus.has('process.paused'))),
-    begins: ({ event }, focus) =>
+    when: (scope) =>
+      scope.key !== '' &&
+      (scope.has('span.table-state', 'capture.gone') || (scope.hasCopies && scope.has('process.paused'))),
+    begins: ({ event }, scope) =>
       isEventOfKind(event, 'span.table-state') &&
       event.state === 'Replicating' &&
-      hasKey(event.span, focus.key) &&
-      isOfHarmedFeed(event, focus) &&
+      hasKey(event.span, scope.key) &&
+      isOfHarmedFeed(event, scope) &&
       event,
     ends: (record, bar) =>
       dies(record, bar) ||
@@ -149,7 +149,7 @@ export const STATE_BAR_SPECS: { readonly [State in TracedRaceStateId]: StateBarS
         record.event.state !== 'Replicating'),
   },
   session: {
-    when: (focus) => focus.has('process.paused', 'capture.gone', 'span.table-state'),
+    when: (scope) => scope.has('process.paused', 'capture.gone', 'span.table-state'),
     // An etcd session is drawn only if it expires while its capture is still alive.
     begins: ({ by, n, event }, { past }) =>
       isEventOfKind(event, 'capture.registered') &&
@@ -186,7 +186,7 @@ export const STATE_BAR_SPECS: { readonly [State in TracedRaceStateId]: StateBarS
     ends: ({ event }, bar) => isEventOfKind(event, 'fault.healed') && event.id === bar.event.id,
   },
   splitting: {
-    when: (focus) => focus.has('region.split-proposed'),
+    when: (scope) => scope.has('region.split-proposed'),
     begins: onCard('region.split-proposed'),
     ends: (record, bar) =>
       dies(record, bar) ||
@@ -195,48 +195,48 @@ export const STATE_BAR_SPECS: { readonly [State in TracedRaceStateId]: StateBarS
         record.event.reason === 'split'),
   },
   merging: {
-    when: (focus) => focus.has('region.merge-prepared', 'region.merge-rolled-back'),
-    begins: (record, focus) =>
+    when: (scope) => scope.has('region.merge-prepared', 'region.merge-rolled-back'),
+    begins: (record, scope) =>
       isEventOfKind(record.event, 'region.merge-prepared') &&
-      isHarmed(record, record.event, focus) &&
+      isHarmed(record, record.event, scope) &&
       record.event,
     ends: (record, bar) =>
       inRegion(record, bar, 'region.merge-rolled-back', 'region.destroyed', 'region.merge-prepared'),
   },
   merged: {
-    when: (focus) => focus.has('region.merge-committed'),
-    begins: (record, focus) => record.at < focus.origin.at && onCard('region.merge-committed')(record, focus),
+    when: (scope) => scope.has('region.merge-committed'),
+    begins: (record, scope) => record.at < scope.origin.at && onCard('region.merge-committed')(record, scope),
     ends: (record, bar) => inRegion(record, bar, 'region.destroyed'),
   },
   'no-replica': {
-    when: (focus) => focus.has('region.destroyed'),
+    when: (scope) => scope.has('region.destroyed'),
     begins: onCard('region.destroyed'),
     ends: (record, bar) => inRegion(record, bar, 'region.updated'),
   },
   snapshot: {
-    when: (focus) => focus.has('raft.snapshot-sent'),
+    when: (scope) => scope.has('raft.snapshot-sent'),
     begins: onCard('raft.snapshot-sent'),
     lane: ({ to }) => `store-${to}`,
     ends: (record, bar) => dies(record, bar) || inRegion(record, bar, 'raft.snapshot-applied'),
   },
   scans: {
     bringsLane: true,
-    when: (focus) => focus.isOf(...FEEDS) && !focus.hasCopies,
-    begins: (record, focus) =>
-      isEventOfKind(record.event, 'cdc.subscribed') && isHarmed(record, record.event, focus) && record.event,
+    when: (scope) => scope.isOf(...FEEDS) && !scope.hasCopies,
+    begins: (record, scope) =>
+      isEventOfKind(record.event, 'cdc.subscribed') && isHarmed(record, record.event, scope) && record.event,
     ends: (record, bar) =>
       dies(record, bar) || ofFeed(record, bar, 'cdc.initialized', 'cdc.error', 'cdc.unsubscribed'),
   },
   subscription: {
     bringsLane: true,
-    when: (focus) => focus.isOf(...FEEDS) && !focus.hasCopies,
-    begins: (record, focus) =>
-      isEventOfKind(record.event, 'cdc.initialized') && isHarmed(record, record.event, focus) && record.event,
+    when: (scope) => scope.isOf(...FEEDS) && !scope.hasCopies,
+    begins: (record, scope) =>
+      isEventOfKind(record.event, 'cdc.initialized') && isHarmed(record, record.event, scope) && record.event,
     ends: (record, bar) => dies(record, bar) || ofFeed(record, bar, 'cdc.error', 'cdc.unsubscribed'),
   },
-  closed: { when: (focus) => focus.has('cdc.error'), begins: onCard('cdc.error'), ends: dies },
+  closed: { when: (scope) => scope.has('cdc.error'), begins: onCard('cdc.error'), ends: dies },
   'not-copied': {
-    when: (focus) => focus.isOf(...LOSSES) && !focus.hasCopies,
+    when: (scope) => scope.isOf(...LOSSES) && !scope.hasCopies,
     begins: upstreamWrite,
     ends: ({ event }, { event: { key, ts } }) =>
       (isEventOfKind(event, ...WRITE_EVENT_KINDS) && event.key === key && event.sourceTs === ts) ||
@@ -244,13 +244,13 @@ export const STATE_BAR_SPECS: { readonly [State in TracedRaceStateId]: StateBarS
         event.keys.some((each, i) => each === key && event.tss[i] === ts)),
   },
   'not-sent': {
-    when: (focus) => focus.has('cdc.sent') && !focus.isOf(...LOSSES) && !focus.has('cdc.error'),
+    when: (scope) => scope.has('cdc.sent') && !scope.isOf(...LOSSES) && !scope.has('cdc.error'),
     begins: upstreamWrite,
     ends: ({ event }, bar) =>
       isEventOfKind(event, 'cdc.sent') && event.key === bar.event.key && event.ts === bar.event.ts,
   },
   stamped: {
-    when: (focus) => focus.has('raw.stamped'),
+    when: (scope) => scope.has('raw.stamped'),
     begins: ({ by, event }, { events, lanes }) =>
       isEventOfKind(event, 'raw.stamped') &&
       lanes.has(by) &&
@@ -263,14 +263,14 @@ export const STATE_BAR_SPECS: { readonly [State in TracedRaceStateId]: StateBarS
         record.event.request === bar.event.request),
   },
   request: {
-    when: (focus) => focus.has('client.invoked'),
+    when: (scope) => scope.has('client.invoked'),
     begins: onCard('client.invoked'),
     ends: ({ event }, bar) =>
       isEventOfKind(event, 'client.acked', 'client.failed', 'client.unknown') &&
       event.request === bar.event.request,
   },
   lock: {
-    when: (focus) => focus.has('txn.prewrite-proposed', 'txn.locked'),
+    when: (scope) => scope.has('txn.prewrite-proposed', 'txn.locked'),
     begins: onCard('txn.prewrite-proposed', 'txn.locked'),
     ends: (record, bar) => releasesLock(record, bar.event) || losesLock(record, bar),
   },

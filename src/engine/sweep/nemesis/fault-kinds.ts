@@ -27,7 +27,7 @@ import {
 } from './link-faults.ts';
 
 /** Draws actions that happen at one instant and end together. The nemesis assigns ids to the faults among them. */
-export type FaultActionGenerator = (scene: NemesisContext) => readonly Action[];
+export type FaultActionGenerator = (ctx: NemesisContext) => readonly Action[];
 
 /** A load, or a variation of the settings, without which a kind of fault seldom has any effect. */
 export type FaultPrecondition =
@@ -67,16 +67,16 @@ export interface NemesisFaultKind {
 }
 
 const anyOf =
-  (...lists: readonly ((scene: NemesisContext) => readonly Action[])[]): FaultActionGenerator =>
-  (scene) => {
-    const action = oneOf(oneOf(lists, scene.rng)?.(scene) ?? [], scene.rng);
+  (...lists: readonly ((ctx: NemesisContext) => readonly Action[])[]): FaultActionGenerator =>
+  (ctx) => {
+    const action = oneOf(oneOf(lists, ctx.rng)?.(ctx) ?? [], ctx.rng);
     return action === undefined ? [] : [action];
   };
 
 const either =
   (...moves: readonly FaultActionGenerator[]): FaultActionGenerator =>
-  (scene) =>
-    oneOf(moves, scene.rng)?.(scene) ?? [];
+  (ctx) =>
+    oneOf(moves, ctx.rng)?.(ctx) ?? [];
 
 /**
  * Wraps a nemesis move so that, half of the time, it first cancels the Region's PD operator. PD runs one operator per Region, so two
@@ -84,10 +84,8 @@ const either =
  */
 const overruling =
   (move: FaultActionGenerator): FaultActionGenerator =>
-  (scene) =>
-    scene.rng.chance(1, 2)
-      ? [{ do: 'removeOperator', region: scene.aim.region }, ...move(scene)]
-      : move(scene);
+  (ctx) =>
+    ctx.rng.chance(1, 2) ? [{ do: 'removeOperator', region: ctx.aim.region }, ...move(ctx)] : move(ctx);
 
 const fault = (kind: string, given: Readonly<Record<string, string | number>>): Action => ({
   do: 'fault',
@@ -101,7 +99,7 @@ const TARGET_ERROR = must(
   'fault of targets',
 );
 
-const replicasOf = (scene: NemesisContext) => (targetedRegion(scene)?.stores ?? []).map(storeProcess);
+const replicasOf = (ctx: NemesisContext) => (targetedRegion(ctx)?.stores ?? []).map(storeProcess);
 
 /** Draws a delay long enough for a few requests to overlap, and mostly too short for a timeout. */
 const lag = ({ electionUs, rng }: NemesisContext): number => drawDuration(electionUs / 2, 5, rng);
@@ -110,13 +108,13 @@ const crash: FaultActionGenerator = ({ aim: { process } }) => [{ do: 'kill', pro
 
 /** Returns faults on the links from a store to the other replicas, in one direction or both. Its clients still reach it. */
 function peerLinks(
-  scene: NemesisContext,
+  ctx: NemesisContext,
   kind: string,
   more: Readonly<Record<string, number>> = {},
 ): readonly Action[] {
-  const own = targetedStore(scene)?.process ?? '';
-  const way = oneOf(['in', 'out', 'both'], scene.rng);
-  return replicasOf(scene)
+  const own = targetedStore(ctx)?.process ?? '';
+  const way = oneOf(['in', 'out', 'both'], ctx.rng);
+  return replicasOf(ctx)
     .filter((peer) => peer !== own)
     .map((peer) => {
       const [from, to] = way === 'in' ? [peer, own] : [own, peer];
@@ -124,69 +122,67 @@ function peerLinks(
     });
 }
 
-const isolate: FaultActionGenerator = (scene) => peerLinks(scene, 'cut-link');
-const depose: FaultActionGenerator = (scene) => {
-  const leader = targetedRegion(scene)?.leader ?? 0;
+const isolate: FaultActionGenerator = (ctx) => peerLinks(ctx, 'cut-link');
+const depose: FaultActionGenerator = (ctx) => {
+  const leader = targetedRegion(ctx)?.leader ?? 0;
   if (leader === 0) return [];
   const from = storeProcess(leader);
-  return replicasOf(scene).flatMap((to) => (to === from ? [] : [fault('cut-link', { from, to })]));
+  return replicasOf(ctx).flatMap((to) => (to === from ? [] : [fault('cut-link', { from, to })]));
 };
-const slowPeers: FaultActionGenerator = (scene) => peerLinks(scene, 'slow-link', { addUs: lag(scene) });
+const slowPeers: FaultActionGenerator = (ctx) => peerLinks(ctx, 'slow-link', { addUs: lag(ctx) });
 
 /** Slows the links to the leader, so that it is the last to learn what its followers do. */
-const slowLeader: FaultActionGenerator = (scene) => {
-  const leader = targetedRegion(scene)?.leader ?? 0;
+const slowLeader: FaultActionGenerator = (ctx) => {
+  const leader = targetedRegion(ctx)?.leader ?? 0;
   if (leader === 0) return [];
-  const [to, addUs] = [storeProcess(leader), drawDuration(scene.electionUs / 3, 3, scene.rng)];
-  const ways = oneOf(['one', 'one', 'both'], scene.rng);
-  return replicasOf(scene).flatMap((from) =>
+  const [to, addUs] = [storeProcess(leader), drawDuration(ctx.electionUs / 3, 3, ctx.rng)];
+  const ways = oneOf(['one', 'one', 'both'], ctx.rng);
+  return replicasOf(ctx).flatMap((from) =>
     from === to ? [] : [fault('slow-link', { from, to, ways, addUs })],
   );
 };
 
 /** Kills or cuts off a follower, so that the others go on without it. */
-const loseFollower: FaultActionGenerator = (scene) => {
-  const row = targetedRegion(scene);
-  const store = oneOf(row?.stores.filter((each) => each !== row.leader) ?? [], scene.rng);
+const loseFollower: FaultActionGenerator = (ctx) => {
+  const row = targetedRegion(ctx);
+  const store = oneOf(row?.stores.filter((each) => each !== row.leader) ?? [], ctx.rng);
   if (store === undefined) return [];
-  return either(crash, isolate)({ ...scene, aim: { ...scene.aim, process: storeProcess(store) } });
+  return either(crash, isolate)({ ...ctx, aim: { ...ctx.aim, process: storeProcess(store) } });
 };
 
-const slowClients: FaultActionGenerator = (scene) => {
-  const from = oneOf(scene.frame.workloads, scene.rng)?.process;
-  const to = targetedStore(scene)?.process ?? '';
-  return from === undefined ? [] : [fault('slow-link', { from, to, addUs: lag(scene) })];
+const slowClients: FaultActionGenerator = (ctx) => {
+  const from = oneOf(ctx.frame.workloads, ctx.rng)?.process;
+  const to = targetedStore(ctx)?.process ?? '';
+  return from === undefined ? [] : [fault('slow-link', { from, to, addUs: lag(ctx) })];
 };
 
 const stallStore =
   (...lanes: readonly [string, ...string[]]): FaultActionGenerator =>
-  (scene) => [
-    fault('stall-lane', { process: targetedStore(scene)?.process ?? '', lane: oneOf(lanes, scene.rng) }),
-  ];
+  (ctx) => [fault('stall-lane', { process: targetedStore(ctx)?.process ?? '', lane: oneOf(lanes, ctx.rng) })];
 
 /**
  * Stalls incremental scans, and often slows the clients too, since a transaction of a few milliseconds is seldom under way when a scan
  * begins.
  */
-const stallScans: FaultActionGenerator = (scene) => {
-  const from = scene.rng.chance(5, 6) ? oneOf(scene.frame.workloads, scene.rng)?.process : undefined;
-  const addUs = drawDuration(scene.electionUs / 16, 2, scene.rng);
-  return replicasOf(scene).flatMap((process) => [
+const stallScans: FaultActionGenerator = (ctx) => {
+  const from = ctx.rng.chance(5, 6) ? oneOf(ctx.frame.workloads, ctx.rng)?.process : undefined;
+  const addUs = drawDuration(ctx.electionUs / 16, 2, ctx.rng);
+  return replicasOf(ctx).flatMap((process) => [
     fault('stall-lane', { process, lane: 'scan' }),
     ...(from === undefined ? [] : [fault('slow-link', { from, to: process, addUs })]),
   ]);
 };
 
-const stallDisks: FaultActionGenerator = (scene) =>
-  replicasOf(scene)
-    .filter(() => scene.rng.chance(2, 3))
+const stallDisks: FaultActionGenerator = (ctx) =>
+  replicasOf(ctx)
+    .filter(() => ctx.rng.chance(2, 3))
     .map((process) => fault('stall-disk', { process }));
 
-const powerCut: FaultActionGenerator = (scene) => {
-  const zone = targetedStore(scene)?.az ?? '';
-  return scene.rng.chance(1, 3)
+const powerCut: FaultActionGenerator = (ctx) => {
+  const zone = targetedStore(ctx)?.az ?? '';
+  return ctx.rng.chance(1, 3)
     ? [{ do: 'killAz', az: zone }]
-    : replicasOf(scene).map((process) => ({ do: 'kill', process }));
+    : replicasOf(ctx).map((process) => ({ do: 'kill', process }));
 };
 
 const deposePd: FaultActionGenerator = ({ frame, rng }) => {
@@ -200,15 +196,15 @@ const deposePd: FaultActionGenerator = ({ frame, rng }) => {
   ];
 };
 
-const slowTarget: FaultActionGenerator = (scene) => {
-  const { frame, rng } = scene;
+const slowTarget: FaultActionGenerator = (ctx) => {
+  const { frame, rng } = ctx;
   const process = oneOf(frame.processes.filter(isChangefeedTarget), rng)?.id;
   if (process === undefined) return [];
   return [
     oneOf(
       [
         fault('stall-disk', { process }),
-        fault('slow-disk', { process, addUs: lag(scene) }),
+        fault('slow-disk', { process, addUs: lag(ctx) }),
         { do: 'kill', process },
       ],
       rng,
@@ -220,8 +216,8 @@ const slowTarget: FaultActionGenerator = (scene) => {
  * Makes a changefeed's target refuse writes. It never uses the error that fails a changefeed permanently: only an operator can repair that,
  * and the failure may come after the nemesis has healed everything.
  */
-const refuseWrites: FaultActionGenerator = (scene) => {
-  const { frame, rng } = scene;
+const refuseWrites: FaultActionGenerator = (ctx) => {
+  const { frame, rng } = ctx;
   const target = oneOf(
     frame.processes.filter((row) => injectableErrorsOf(row).length > 0),
     rng,
@@ -232,7 +228,7 @@ const refuseWrites: FaultActionGenerator = (scene) => {
       injectableErrorsOf(target).filter((each) => each !== 'min-insync-replicas'),
       rng,
     ) ?? '';
-  const drawn = drawFault(TARGET_ERROR, '', scene);
+  const drawn = drawFault(TARGET_ERROR, '', ctx);
   const on = rng.chance(1, 2) ? { on: 'all' } : {};
   return [{ ...drawn, with: { ...drawn.with, process: target.id, error, ...on } }];
 };
@@ -428,7 +424,7 @@ export function nemesisFaultKindsOf({ cluster }: ScenarioDoc): readonly NemesisF
       (kind): NemesisFaultKind => ({
         name: kind.id,
         weight: 1,
-        move: (scene) => [drawFault(kind, '', scene)],
+        move: (ctx) => [drawFault(kind, '', ctx)],
       }),
     ),
     ...(cluster.replicas > 1 ? REPLICATED : []),

@@ -8,8 +8,8 @@ const ELECTIONS_MAX = 4;
 const OCTAVES = 10;
 
 /** Draws the parameters of a fault of the catalogue, aimed at the Region and processes in `scene.aim`. */
-export function drawFault(kind: FaultKind, id: string, scene: NemesisContext): ActionOf['fault'] {
-  const pairs = kind.params.map((param) => [param.name, valueOf(param, scene)] as const);
+export function drawFault(kind: FaultKind, id: string, ctx: NemesisContext): ActionOf['fault'] {
+  const pairs = kind.params.map((param) => [param.name, valueOf(param, ctx)] as const);
   return { do: 'fault', id, fault: kind.id, with: Object.fromEntries(pairs) };
 }
 

@@ -121,7 +121,7 @@ export class Nemesis implements FaultInjector {
         : drawVariedScenario(given, swarm, rng);
     this.scenario = { ...scenario, commands: this.ending.rest };
     this.names = [
-      ...new Set([theme ?? [], downstream ?? [], swarm.troubles].flat().map(({ name }) => name)),
+      ...new Set([theme ?? [], downstream ?? [], swarm.faultKinds].flat().map(({ name }) => name)),
       ...swarm.cues.map(({ name }) => `at ${name}`),
       ...(swarm.marks.size > 0 ? ['at marks'] : []),
       ...(swarm.isFocused ? ['one Region'] : []),
@@ -134,7 +134,7 @@ export class Nemesis implements FaultInjector {
     // When branching off from an earlier run, number new faults after those of that run.
     this.faults = branch === undefined ? 0 : Math.max(0, ...given.commands.map(faultNumberOf));
     if (branch !== undefined) this.planBranch(branch);
-    this.repeat(2 * swarm.gapUs, (engine) => this.trouble(engine));
+    this.repeat(2 * swarm.gapUs, (engine) => this.injectFault(engine));
     for (const each of [theme ?? [], downstream ?? []].flat()) this.round(each, fromUs);
     for (const { at } of migrationCommandsOf(given)) this.plan(at, (engine) => this.ending.act(engine));
     if (!this.ending.isOver) this.repeat(ENDING_GAP_US, (engine) => this.ending.act(engine), 0);
@@ -221,7 +221,7 @@ export class Nemesis implements FaultInjector {
       record.at + oneOf([0, 0, rng.below(US_PER_MS), drawDuration(this.electionUs / 32, 4, rng)], rng);
     const theme = [swarm.theme, swarm.downstream].find((each) => each?.alsoAt?.includes(cue.name));
     this.plan(at, (engine) => {
-      if (theme === undefined) return this.trouble(engine, aim);
+      if (theme === undefined) return this.injectFault(engine, aim);
       const frame = engine.frame();
       const busy = completeNemesisTarget(isRegionIdle(frame, aim.region) ? {} : aim, frame, rng);
       this.play(engine, theme.move, frame, busy, drawDuration(this.electionUs / 2, 3, rng));
@@ -253,7 +253,7 @@ export class Nemesis implements FaultInjector {
         victim,
         rng.chance(1, 2) ? this.lengthOf() : drawDuration(2 * this.electionUs, 1, rng),
       );
-    else this.trouble(engine, aim);
+    else this.injectFault(engine, aim);
   }
 
   /**
@@ -320,10 +320,10 @@ export class Nemesis implements FaultInjector {
    * Injects one fault or operation, of a kind that this seed has drawn. A fault aimed at a particular moment may exceed the limit on
    * simultaneous faults by one, because that moment does not come again.
    */
-  private trouble(engine: Engine, aimed?: Partial<NemesisTarget>): void {
+  private injectFault(engine: Engine, aimed?: Partial<NemesisTarget>): void {
     const { rng, swarm } = this;
     const isFull = this.lasting >= swarm.atOnce + (aimed === undefined ? 0 : 1);
-    const kinds = swarm.troubles.filter(({ isOperation }) => !isFull || isOperation === true);
+    const kinds = swarm.faultKinds.filter(({ isOperation }) => !isFull || isOperation === true);
     if (kinds.length === 0) return;
     const given = aimed ?? this.focused(engine.frame());
     for (let draw = 0; draw < DRAWS_MAX; draw++) {
@@ -405,7 +405,7 @@ export class Nemesis implements FaultInjector {
     const isTheme = kind === this.swarm.theme || kind === this.swarm.downstream;
     const soon = () => now + drawDuration(lastsUs, 4, rng);
     // Sometimes add another fault at the same target: most bugs need two or three faults in one place.
-    if (rng.chance(1, isTheme ? 8 : 4)) this.plan(soon(), (engine) => this.trouble(engine, aim));
+    if (rng.chance(1, isTheme ? 8 : 4)) this.plan(soon(), (engine) => this.injectFault(engine, aim));
     const { tables } = this.scenario.cluster;
     if (isTheme && kind.isDownstream === true && tables !== undefined && rng.chance(1, 2))
       this.plan(soon(), (engine) => this.changeSchema(engine, tables));
@@ -414,9 +414,9 @@ export class Nemesis implements FaultInjector {
       this.plan(soon(), (engine) => {
         const frame = engine.frame();
         // A fault mostly affects a whole store or link, so sometimes target one of its other Regions.
-        const at = rng.chance(1, 3) ? completeNemesisTarget({ process: aim.process }, frame, rng) : aim;
+        const target = rng.chance(1, 3) ? completeNemesisTarget({ process: aim.process }, frame, rng) : aim;
         for (let draw = 0; draw < DRAWS_MAX; draw++)
-          if (this.play(engine, meanwhile, frame, at, this.lengthOf())) return;
+          if (this.play(engine, meanwhile, frame, target, this.lengthOf())) return;
       });
   }
 

@@ -72,17 +72,17 @@ export function flakyNetwork({ frame, rng }: NemesisContext): readonly Action[] 
   );
 }
 
-export const drawSinkLinkFaults = (scene: NemesisContext) => silence(scene, isCapture, isChangefeedTarget);
+export const drawSinkLinkFaults = (ctx: NemesisContext) => silence(ctx, isCapture, isChangefeedTarget);
 
 /** Cuts or degrades a capture's links to PD and etcd, to the other captures, or to both, so that it may lose its lease or its owner. */
-export const cutOffCapture = (scene: NemesisContext) =>
+export const cutOffCapture = (ctx: NemesisContext) =>
   silence(
-    scene,
+    ctx,
     isCapture,
-    oneOf([upstream('pd', 'etcd'), upstream('pd', 'etcd', 'capture'), isCapture], scene.rng),
+    oneOf([upstream('pd', 'etcd'), upstream('pd', 'etcd', 'capture'), isCapture], ctx.rng),
   );
 
-export function drawServiceLinkFaults(scene: NemesisContext): readonly Action[] {
-  const [caller, service] = oneOf(CALLS, scene.rng);
-  return silence(scene, upstream(caller), upstream(service));
+export function drawServiceLinkFaults(ctx: NemesisContext): readonly Action[] {
+  const [caller, service] = oneOf(CALLS, ctx.rng);
+  return silence(ctx, upstream(caller), upstream(service));
 }

@@ -6,17 +6,17 @@ import { oneOf } from './chance.ts';
 /** Draws the statements of a named transaction on a bank's accounts, which holds rows, transfers money, or is large. */
 export function drawNamedTxn(txn: string, { firstAccount = 0, accounts }: BankWorkload, rng: Rng): Action[] {
   const update = (): Action => {
-    const at = rng.below(accounts);
-    const account = firstAccount + at;
+    const offset = rng.below(accounts);
+    const account = firstAccount + offset;
     if (rng.chance(1, 3))
       return {
         do: 'txnUpdate',
         txn,
         account,
-        rows: rng.between(1, accounts - at),
+        rows: rng.between(1, accounts - offset),
         rowBytes: oneOf([0, 300, 9_000], rng),
       };
-    const to = firstAccount + ((at + rng.between(1, accounts - 1)) % accounts);
+    const to = firstAccount + ((offset + rng.between(1, accounts - 1)) % accounts);
     return { do: 'txnUpdate', txn, account, ...(rng.chance(1, 2) && { to, amount: rng.between(1, 10) }) };
   };
   return [

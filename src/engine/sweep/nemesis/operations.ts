@@ -10,8 +10,8 @@ import { oneOf } from './chance.ts';
  * possible.
  */
 
-export function leaderTransferActions(scene: NemesisContext): readonly Action[] {
-  const row = targetedRegion(scene);
+export function leaderTransferActions(ctx: NemesisContext): readonly Action[] {
+  const row = targetedRegion(ctx);
   if (row === undefined) return [];
   return row.stores
     .filter((store) => store !== row.leader)
@@ -28,10 +28,10 @@ export function splitActions({ aim: { region } }: NemesisContext): readonly Acti
  */
 export function mergeActions({ frame, aim: { region } }: NemesisContext): readonly Action[] {
   const all = upstreamRegions(frame);
-  const at = all.findIndex(({ id }) => id === region);
-  const own = all[at];
+  const index = all.findIndex(({ id }) => id === region);
+  const own = all[index];
   if (own === undefined) return [];
-  return [all[at - 1], all[at + 1]].flatMap((next): Action[] => {
+  return [all[index - 1], all[index + 1]].flatMap((next): Action[] => {
     if (next === undefined) return [];
     const from = next.stores.find((store) => !own.stores.includes(store));
     const to = own.stores.find((store) => !next.stores.includes(store));
@@ -45,12 +45,12 @@ export function mergeActions({ frame, aim: { region } }: NemesisContext): readon
   });
 }
 
-export function replicaChanges(scene: NemesisContext): readonly Action[] {
-  const row = targetedRegion(scene);
+export function replicaChanges(ctx: NemesisContext): readonly Action[] {
+  const row = targetedRegion(ctx);
   if (row === undefined) return [];
   const { id: region, stores } = row;
-  const from = oneOf(stores, scene.rng) ?? 0;
-  const free = upstreamStores(scene.frame).filter(({ id }) => !stores.includes(id));
+  const from = oneOf(stores, ctx.rng) ?? 0;
+  const free = upstreamStores(ctx.frame).filter(({ id }) => !stores.includes(id));
   return [
     { do: 'removePeer', region, store: from },
     ...free.flatMap(({ id: to }): Action[] => [
@@ -61,9 +61,9 @@ export function replicaChanges(scene: NemesisContext): readonly Action[] {
   ];
 }
 
-export function pdAdminActions(scene: NemesisContext): readonly Action[] {
-  const { frame, aim, electionUs, rng } = scene;
-  const store = targetedStore(scene)?.id ?? 0;
+export function pdAdminActions(ctx: NemesisContext): readonly Action[] {
+  const { frame, aim, electionUs, rng } = ctx;
+  const store = targetedStore(ctx)?.id ?? 0;
   // Never switch the joint-state checker, without which a Region would stay in a joint configuration forever.
   const name =
     oneOf(
@@ -81,11 +81,11 @@ export function pdAdminActions(scene: NemesisContext): readonly Action[] {
   ];
 }
 
-export function storeChanges(scene: NemesisContext): readonly Action[] {
-  const row = targetedStore(scene);
+export function storeChanges(ctx: NemesisContext): readonly Action[] {
+  const row = targetedStore(ctx);
   if (row?.cluster !== 'upstream') return [];
   // A new store takes the address of one that has left, if there is one.
-  const left = scene.frame.stores.find(({ service, diskLost }) => service === 'Tombstone' && !diskLost);
+  const left = ctx.frame.stores.find(({ service, diskLost }) => service === 'Tombstone' && !diskLost);
   return [
     left === undefined ? { do: 'addStore', az: row.az } : { do: 'addStore', az: left.az, addressOf: left.id },
     { do: 'deleteStore', store: row.id },

@@ -22,7 +22,7 @@ export function drawStreamingFaults({ streams, processes }: Frame, rng: Rng): re
     ({ kind }) => (kind === 'broker' || kind === 'capture') && rng.below(CHANGEFEED_CRASH_ONE_IN) === 0,
   );
   return [
-    ...streams.flatMap((row) => clusterTrouble(row, streams.length === 1, rng)),
+    ...streams.flatMap((row) => clusterFault(row, streams.length === 1, rng)),
     ...crashing.flatMap(({ id: process }): Action[] => [
       { do: 'kill', process },
       { do: 'restart', process },
@@ -31,7 +31,7 @@ export function drawStreamingFaults({ streams, processes }: Frame, rng: Rng): re
 }
 
 /** Draws random actions against one streaming cluster. Clusters side by side keep their checkpoint scopes, since they exist to be compared. */
-function clusterTrouble(
+function clusterFault(
   { id: stream, views, processes }: StreamRow,
   isAlone: boolean,
   rng: Rng,

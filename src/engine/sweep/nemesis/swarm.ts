@@ -57,7 +57,7 @@ export interface SwarmFaultSelection {
    * and the trial is cheap.
    */
   readonly isDownstreamOnly: boolean;
-  readonly troubles: readonly NemesisFaultKind[];
+  readonly faultKinds: readonly NemesisFaultKind[];
   readonly cues: readonly FaultTrigger[];
   /** The coverage points (rare branches in the servers) at which the nemesis injects faults. */
   readonly marks: ReadonlySet<CoveragePointId>;
@@ -79,7 +79,7 @@ export interface SwarmFaultSelection {
  * Returns the latest time at which the nemesis stops injecting faults: the middle of the run, but at least 1 s. The second half is for
  * healing and catching up. A trial with a disaster recovery, or one that branches off from an earlier run, may go beyond it.
  */
-function endOfTrouble(scenario: ScenarioDoc): SimTime {
+function endOfFaults(scenario: ScenarioDoc): SimTime {
   return Math.max(US_PER_S, Math.floor(scenario.untilUs / 2));
 }
 
@@ -153,7 +153,7 @@ export function drawSwarmFaultSelection(
   const fromUs = branch?.at ?? FROM_US;
   const untilUs = Math.max(
     branch === undefined
-      ? Math.min(endOfTrouble(scenario), fromUs + lengthUs)
+      ? Math.min(endOfFaults(scenario), fromUs + lengthUs)
       : fromUs + oneOf(BRANCH_LENGTHS, rng) * electionUs,
     endingAt === 0 ? 0 : endingAt + ENDING_ELECTIONS * electionUs,
   );
@@ -196,7 +196,7 @@ export function drawSwarmFaultSelection(
     marks: new Set(
       ofMarks.chance(1, 2) ? COVERAGE_POINT_IDS.filter((id) => ofMarks.fork(id).chance(1, MARKS_ONE_IN)) : [],
     ),
-    troubles: [...kinds].map((kind) => ({ ...kind, weight: oneOf([1, 2, 4], rng) })),
+    faultKinds: [...kinds].map((kind) => ({ ...kind, weight: oneOf([1, 2, 4], rng) })),
     cues: [...new Set([...ofTheme, ...cues])],
     // Inject random faults less often if the seed has a main kind of fault, which needs a cluster that still serves.
     gapUs: Math.ceil((untilUs - fromUs) / oneOf(theme === undefined ? [8, 16, 32] : [2, 4, 8], rng)),

@@ -34,11 +34,11 @@ export function targetedRegion({ frame, aim }: NemesisContext): RegionRow | unde
 }
 
 /** The targeted process if it is a store, or else the leader of the targeted Region, or else a random upstream store. */
-export function targetedStore(scene: NemesisContext): StoreRow | undefined {
-  const { frame, aim, rng } = scene;
+export function targetedStore(ctx: NemesisContext): StoreRow | undefined {
+  const { frame, aim, rng } = ctx;
   return (
     frame.stores.find(({ process }) => process === aim.process) ??
-    frame.stores.find(({ id }) => id === targetedRegion(scene)?.leader) ??
+    frame.stores.find(({ id }) => id === targetedRegion(ctx)?.leader) ??
     oneOf(upstreamStores(frame), rng)
   );
 }

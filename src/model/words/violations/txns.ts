@@ -16,8 +16,8 @@ export type TxnViolations = {
   ];
   'txn-atomicity.two-commits': [startTs: Ts, key: string, ts: Ts, other: string, otherTs: Ts];
   'txn-atomicity.carried-in-part': [ts: Ts, key: string, sourceTs: Ts, missing: string];
-  'txn-atomicity.told-other-ts': [client: ProcessId, startTs: Ts, told: Ts, commitTs: Ts];
-  'txn-atomicity.told-too-much': [client: ProcessId, startTs: Ts, told: Ts, rolledBack: string];
+  'txn-atomicity.told-other-ts': [client: ProcessId, startTs: Ts, ackedTs: Ts, commitTs: Ts];
+  'txn-atomicity.told-too-much': [client: ProcessId, startTs: Ts, ackedTs: Ts, rolledBack: string];
   'txn-atomicity.told-too-little': [client: ProcessId, startTs: Ts, commitTs: Ts];
   'txn-atomicity.never-committed': [startTs: Ts, commitTs: Ts, missing: string];
 
@@ -70,10 +70,10 @@ export const txnViolations: TranslationsFor<TxnViolations> = {
     `Transaction ${formatTs(startTs)} committed ${key} at ${formatTs(ts)}, but ${other} at ${formatTs(otherTs)}`,
   'txn-atomicity.carried-in-part': (ts, key, sourceTs, missing) =>
     `The commit of ${formatTs(ts)} downstream carries ${key} of the upstream transaction that committed at ${formatTs(sourceTs)}, but not its ${missing}`,
-  'txn-atomicity.told-other-ts': (client, startTs, told, commitTs) =>
-    `${client} was told that transaction ${formatTs(startTs)} is committed at ${formatTs(told)}, but it is at ${formatTs(commitTs)}`,
-  'txn-atomicity.told-too-much': (client, startTs, told, rolledBack) =>
-    `${client} was told that transaction ${formatTs(startTs)} is committed at ${formatTs(told)}, but its ${rolledBack} is rolled back`,
+  'txn-atomicity.told-other-ts': (client, startTs, ackedTs, commitTs) =>
+    `${client} was told that transaction ${formatTs(startTs)} is committed at ${formatTs(ackedTs)}, but it is at ${formatTs(commitTs)}`,
+  'txn-atomicity.told-too-much': (client, startTs, ackedTs, rolledBack) =>
+    `${client} was told that transaction ${formatTs(startTs)} is committed at ${formatTs(ackedTs)}, but its ${rolledBack} is rolled back`,
   'txn-atomicity.told-too-little': (client, startTs, commitTs) =>
     `${client} was told that transaction ${formatTs(startTs)} has failed, but it is committed at ${formatTs(commitTs)}`,
   'txn-atomicity.never-committed': (startTs, commitTs, missing) =>

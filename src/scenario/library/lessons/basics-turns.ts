@@ -60,21 +60,21 @@ export const DISK_EXERCISE: Turn = {
     },
     ({ faults, peers, outcome: { service } }, past, records) => {
       const figures = { stalled: faults.length, value: writesIn(past) };
-      const told = { figures, points: 'write:count', rate: RATES.write };
+      const texts = { figures, points: 'write:count', rate: RATES.write };
       if (service.waiting > 0) {
         const committed = Math.max(...peers.map(({ commit }) => commit));
         const isShort =
           peers.some(({ last }) => last > committed) &&
           peers.filter(({ persisted }) => persisted > committed).length < 2;
-        return { ...told, kind: isShort && faults.length >= 2 ? 'waits' : 'writing' };
+        return { ...texts, kind: isShort && faults.length >= 2 ? 'waits' : 'writing' };
       }
       const isAnswered = records.some(
         ({ event }) =>
           event.kind === 'client.acked' && event.op === 'put' && event.value === String(figures.value),
       );
       if (isAnswered && faults.length < 2 && past.at(-1)?.do !== 'fault')
-        return { ...told, kind: 'answered' };
-      return faults.length > 0 ? { ...told, kind: 'stalled', points: 'write:client' } : null;
+        return { ...texts, kind: 'answered' };
+      return faults.length > 0 ? { ...texts, kind: 'stalled', points: 'write:client' } : null;
     },
   ),
 };

@@ -42,15 +42,15 @@ const STALENESS = defineFeedback(
       .map(({ name }) => name);
     const needed = ['accounts', 'rich'].find((name) => slow.includes(name));
     const view = needed ?? slow[0] ?? '';
-    const told = {
+    const texts = {
       figures: { view, age: STALE_S, row: SLOW_ROW_US / US_PER_S },
       points: 'view:partial/rich',
     };
-    if (needed === 'accounts' && isStale('partial', needed)) return { kind: 'input', ...told };
-    if (isStale('partial')) return slow.includes('rich') ? { kind: 'itself', ...told } : null;
-    if (slow.length === 0) return isStale('global') ? null : { kind: 'fresh', ...told };
-    if (needed === undefined && isStale('global')) return { kind: 'spared', ...told };
-    return { kind: 'slowed', ...told, points: `card:${view}`, rate: 0.7 };
+    if (needed === 'accounts' && isStale('partial', needed)) return { kind: 'input', ...texts };
+    if (isStale('partial')) return slow.includes('rich') ? { kind: 'itself', ...texts } : null;
+    if (slow.length === 0) return isStale('global') ? null : { kind: 'fresh', ...texts };
+    if (needed === undefined && isStale('global')) return { kind: 'spared', ...texts };
+    return { kind: 'slowed', ...texts, points: `card:${view}`, rate: 0.7 };
   },
 );
 

@@ -36,12 +36,12 @@ const LOSSES = defineFeedback(
       return { kind: 'lost', figures: { at: lostAt }, points: 'histories:at-risk', rate: 0.25 };
     const since = (recovery.disasterAtMs - recovery.rpoMs) / 1_000;
     const next = since + SYNCPOINT_EVERY_S;
-    const told = {
+    const texts = {
       figures: { at: lostAt, lost: recovery.lostTxns, since, next },
       points: 'histories:missing',
     };
-    if (next < lostAt) return { kind: 'unrecorded', ...told };
-    return { kind: since > SYNCPOINT_EVERY_S ? 'renewed' : 'undone', ...told };
+    if (next < lostAt) return { kind: 'unrecorded', ...texts };
+    return { kind: since > SYNCPOINT_EVERY_S ? 'renewed' : 'undone', ...texts };
   },
 );
 

@@ -108,12 +108,12 @@ export const batch: OperationKind = {
     const { requests, ...work } = workOf(slot);
     const found = work.found.slice();
     const latencyUs = ctx.monotonicUs() - slot.invokedAtUs;
-    part.forEach((i, at) => {
+    part.forEach((i, index) => {
       const { key, value } = must(items[i], 'item');
       const request = must(requests[i], 'request');
       const seen =
         op === 'batchGet'
-          ? must((answer as RawBatchGetResponse).found[at], 'found')
+          ? must((answer as RawBatchGetResponse).found[index], 'found')
           : { value, ts: (answer as RawWriteResponse).ts };
       found[i] = seen;
       if (request === 0) return;
@@ -191,7 +191,7 @@ function foundAnswer(slot: Slot): Answered {
 
 /** Parts that were scattered again were never sent: only those whose items no later part has. */
 function callsOf(parts: BatchWork['parts']): number {
-  return parts.filter((part, at) => !parts.slice(at + 1).some((later) => later[0] === part[0])).length;
+  return parts.filter((part, index) => !parts.slice(index + 1).some((later) => later[0] === part[0])).length;
 }
 
 function partOf(slot: Slot, call: Call): readonly number[] {

@@ -101,10 +101,10 @@ function justBelow(bound: string): string {
 }
 
 function rowsAnswer(rows: readonly ScannedRow[], keyOnly: boolean, regions: number): Answered {
-  const told = rows
+  const returned = rows
     .slice(0, TOLD_MAX)
     .map(({ key, value }): RowStatement => (keyOnly ? ['row.key', key] : ['row.pair', key, value]));
-  return ['answer.scanned', rows.length, regions, told, Math.max(0, rows.length - TOLD_MAX)];
+  return ['answer.scanned', rows.length, regions, returned, Math.max(0, rows.length - TOLD_MAX)];
 }
 
 function specOf(slot: Slot): ScanSpec {

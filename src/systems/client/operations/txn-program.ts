@@ -105,8 +105,8 @@ export function mutationsOf(
     case 'append':
       return reads
         .flatMap((key, i): Mutation[] => {
-          const added = program.steps.flatMap((step, at) =>
-            step.appends && step.key === key ? [elementOf(request, at)] : [],
+          const added = program.steps.flatMap((step, index) =>
+            step.appends && step.key === key ? [elementOf(request, index)] : [],
           );
           const value = `${values[i] ?? ''} ${added.join(' ')}`.trim();
           return added.length === 0 ? [] : [{ op: 'put', key, value }];

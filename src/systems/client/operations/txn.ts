@@ -7,7 +7,7 @@ import type { ConsoleAnswer } from '../../../model/words/clients.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
 import type { CallSpec } from '../../tikv-client/call.ts';
 import { renewBudget } from '../../tikv-client/txn/budget.ts';
-import type { Ending, TxnHost, TxnNews, TxnPlan, TxnWrite } from '../../tikv-client/txn/host.ts';
+import type { Ending, TxnHost, TxnEvent, TxnPlan, TxnWrite } from '../../tikv-client/txn/host.ts';
 import { workOf } from '../../tikv-client/txn/send.ts';
 import { transaction } from '../../tikv-client/txn/transaction.ts';
 import { waitsForTs } from '../../tikv-client/txn/work.ts';
@@ -125,15 +125,15 @@ class WorkloadTxn implements TxnHost {
     if (takeStatement(slot, host, ctx)) transaction.resume(slot, this, ctx);
   }
 
-  tell(slot: Slot, news: TxnNews, ctx: ActorContext): void {
+  trace(slot: Slot, event: TxnEvent, ctx: ActorContext): void {
     const { host } = this;
     const { process: client } = host;
     const { request } = slot;
     const { mode, purpose: says } = specOf(slot);
     const script = scriptOf(slot);
-    switch (news.type) {
+    switch (event.type) {
       case 'begun': {
-        const { startTs } = news;
+        const { startTs } = event;
         ctx.trace({
           kind: 'txn.begun',
           client,
@@ -145,34 +145,34 @@ class WorkloadTxn implements TxnHost {
         return;
       }
       case 'read': {
-        const { startTs, forUpdateTs, keys } = news;
-        const values = keys.map((key, i) => readableValue(key, news.values[i] ?? null));
+        const { startTs, forUpdateTs, keys } = event;
+        const values = keys.map((key, i) => readableValue(key, event.values[i] ?? null));
         if (forUpdateTs === null) ctx.trace({ kind: 'txn.read', client, request, startTs, keys, values });
         else ctx.trace({ kind: 'txn.read-for-update', client, request, startTs, forUpdateTs, keys, values });
         return;
       }
       case 'idle':
-        return this.finishStatement(slot, news.startTs, ctx);
+        return this.finishStatement(slot, event.startTs, ctx);
       case 'answered': {
-        const isAdvancing = script !== null && news.progress === 'made';
+        const isAdvancing = script !== null && event.progress === 'made';
         // The deadline bounds the retries of a call, not a lock wait or a long statement.
-        if (isAdvancing || news.progress === 'lock-wait') renewBudget(slot, ctx);
+        if (isAdvancing || event.progress === 'lock-wait') renewBudget(slot, ctx);
         if (isAdvancing) ctx.report({ is: 'write-advanced', request });
         return;
       }
       case 'committing':
       case 'prewriting': {
         if (script === null && mode !== 'pessimistic') return;
-        const about = { client, request, startTs: news.startTs };
+        const about = { client, request, startTs: event.startTs };
         ctx.trace(
-          news.type === 'committing'
-            ? { kind: 'txn.committing', ...about, keys: news.keys }
+          event.type === 'committing'
+            ? { kind: 'txn.committing', ...about, keys: event.keys }
             : { kind: 'txn.prewriting', ...about },
         );
         return;
       }
       case 'committed': {
-        const { startTs, commitTs, keys, protocol } = news;
+        const { startTs, commitTs, keys, protocol } = event;
         const latencyUs = ctx.monotonicUs() - slot.invokedAtUs + (script?.busyUs ?? 0);
         ctx.trace({ kind: 'txn.committed', client, request, startTs, commitTs, keys, latencyUs, protocol });
         answerStatement(slot, ['answer.txn-committed', commitTs, protocol], host, ctx);
@@ -180,7 +180,7 @@ class WorkloadTxn implements TxnHost {
         return;
       }
       case 'conflict': {
-        const { startTs, error, isRetried } = news;
+        const { startTs, error, isRetried } = event;
         ctx.trace({ kind: 'txn.aborted', client, request, startTs, error });
         const isAsked = error[0] === 'failure.rolled-back';
         answerStatement(slot, isAsked ? ['answer.txn-rolled-back'] : ['answer.txn-failed', error], host, ctx);
@@ -191,7 +191,7 @@ class WorkloadTxn implements TxnHost {
       }
       case 'aborted':
       case 'unknown': {
-        const { startTs, error, type } = news;
+        const { startTs, error, type } = event;
         ctx.trace({ kind: `txn.${type}`, client, request, startTs, error });
         answerStatement(
           slot,
@@ -202,17 +202,17 @@ class WorkloadTxn implements TxnHost {
         return;
       }
       case 'blocked': {
-        const { key, lockTs } = news;
+        const { key, lockTs } = event;
         ctx.trace({ kind: 'txn.blocked', client, request, key, lockTs, error: 'KeyIsLocked' });
         return;
       }
       case 'resolved': {
-        const { key, lockTs, commitTs } = news;
+        const { key, lockTs, commitTs } = event;
         ctx.trace({ kind: 'txn.resolved', client, request, key, lockTs, commitTs });
         return;
       }
       default:
-        unreachable(news);
+        unreachable(event);
     }
   }
 }

@@ -61,7 +61,7 @@ export class ReaderActor extends ClientActor {
   oracle = new Oracle();
   private isPollingTso = false;
   /** The newest thing that went wrong. A read that is given up ends right after its own. */
-  private trouble = LOCKED;
+  private failure = LOCKED;
 
   constructor(options: ReaderOptions, run = 0, nextRequest = 1) {
     super(options, run, nextRequest);
@@ -121,7 +121,7 @@ export class ReaderActor extends ClientActor {
     copy.recent = this.recent.clone();
     copy.oracle = this.oracle.clone();
     copy.isPollingTso = this.isPollingTso;
-    copy.trouble = this.trouble;
+    copy.failure = this.failure;
     return copy;
   }
 
@@ -316,22 +316,22 @@ export class ReaderActor extends ClientActor {
   override end(slot: Slot, how: Ending, ctx: ActorContext): void {
     const nowUs = ctx.monotonicUs();
     if (slot.owner === ONE_OFF) {
-      if (how !== 'acked') this.tell(slot, ['answer.failed', this.trouble], ctx);
+      if (how !== 'acked') this.tell(slot, ['answer.failed', this.failure], ctx);
     } else if (how === 'acked') {
       const ageUs = nowUs - workOf(slot).startedUs;
       this.tally.onAnswered(nowUs - slot.invokedAtUs, ageUs, nowUs);
       this.recent.end(slot.index, { until: nowUs, ageUs, trouble: null });
     } else {
-      this.tally.onFailed(this.trouble, nowUs);
-      this.recent.end(slot.index, { until: nowUs, ageUs: 0, trouble: this.trouble });
+      this.tally.onFailed(this.failure, nowUs);
+      this.recent.end(slot.index, { until: nowUs, ageUs: 0, trouble: this.failure });
     }
     super.end(slot, how, ctx);
   }
 
-  private note(slot: Slot, trouble: ClientFailure, ctx: ActorContext): void {
-    this.trouble = trouble;
-    this.recent.update(slot.index, { trouble });
-    if (slot.owner !== ONE_OFF) this.tally.onTrouble(trouble, ctx.monotonicUs());
+  private note(slot: Slot, failure: ClientFailure, ctx: ActorContext): void {
+    this.failure = failure;
+    this.recent.update(slot.index, { trouble: failure });
+    if (slot.owner !== ONE_OFF) this.tally.onFailure(failure, ctx.monotonicUs());
   }
 
   private noteWaitForPd(ctx: ActorContext): void {

@@ -49,7 +49,7 @@ export class Tally {
     this.open ??= silenceFrom(nowUs);
   }
 
-  onTrouble(cause: ClientFailure, nowUs: number): void {
+  onFailure(cause: ClientFailure, nowUs: number): void {
     if (this.open === null) return;
     const { sinceUs, troubledUs, blamed } = this.open;
     const same = blamed.find((each) => nameOf(each.cause) === nameOf(cause));
@@ -72,7 +72,7 @@ export class Tally {
   onFailed(cause: ClientFailure, nowUs: number): void {
     this.failed++;
     this.lastFailure = cause;
-    this.onTrouble(cause, nowUs);
+    this.onFailure(cause, nowUs);
   }
 
   /** The silence that no answer has ended yet. It grows only while a read waits: a reader that has stopped asking misses nothing. */

@@ -22,7 +22,7 @@ export interface LocksSpec extends WorkloadBase {
 export const FREE = 'free';
 
 /** What a thread believes of the lock it works on. */
-interface Belief {
+interface LockView {
   readonly lock: number;
   /** Its own name while it holds the lock, else ''. */
   readonly held: string;
@@ -36,7 +36,7 @@ export class LocksWorkload extends Workload {
   readonly total = 0;
   private readonly spec: LocksSpec;
   /** By thread; absent until the thread has had an answer. */
-  private beliefs = new Map<number, Belief>();
+  private views = new Map<number, LockView>();
 
   constructor(spec: LocksSpec, place: WorkloadPlace) {
     super(spec, place);
@@ -50,7 +50,7 @@ export class LocksWorkload extends Workload {
 
   next(thread: number, made: number, nowUs: number): Move {
     if (this.isOver(this.spec.endAtUs, nowUs)) return DONE;
-    const { lock, held, free, unsure } = this.belief(thread);
+    const { lock, held, free, unsure } = this.viewOf(thread);
     const key = keyOf(this.place.firstThread, lock);
     if (unsure !== '') return { type: 'op', op: { op: 'get', ...{ key, value: null } } };
     const swap: CasSpec =
@@ -61,38 +61,38 @@ export class LocksWorkload extends Workload {
   }
 
   override onEnded(thread: number, op: CasSpec, how: Ending, result: object | null): void {
-    const belief = this.belief(thread);
+    const view = this.viewOf(thread);
     if (how === 'unknown') {
-      this.beliefs.set(thread, { ...belief, unsure: op.value === FREE ? belief.held : op.value });
+      this.views.set(thread, { ...view, unsure: op.value === FREE ? view.held : op.value });
       return;
     }
     if (how !== 'acked' || result === null) return;
-    if (belief.unsure !== '') {
+    if (view.unsure !== '') {
       const { value } = result as SingleResult;
-      const mine = value === belief.unsure;
-      this.beliefs.set(thread, {
-        ...belief,
+      const mine = value === view.unsure;
+      this.views.set(thread, {
+        ...view,
         unsure: '',
-        held: mine ? belief.unsure : '',
+        held: mine ? view.unsure : '',
         free: freeOf(value),
       });
       return;
     }
     const { swapped, previous } = result as CasResult;
-    if (!swapped) this.beliefs.set(thread, { ...belief, held: '', free: freeOf(previous) });
-    else if (op.value === FREE) this.beliefs.set(thread, { ...belief, held: '', free: FREE });
-    else this.beliefs.set(thread, { ...belief, held: op.value });
+    if (!swapped) this.views.set(thread, { ...view, held: '', free: freeOf(previous) });
+    else if (op.value === FREE) this.views.set(thread, { ...view, held: '', free: FREE });
+    else this.views.set(thread, { ...view, held: op.value });
   }
 
   override clone(): Workload {
     const copy = super.clone() as LocksWorkload;
-    copy.beliefs = new Map(this.beliefs);
+    copy.views = new Map(this.views);
     return copy;
   }
 
   /** A thread gives its lock up before it leaves. */
   protected override mustGoOn(thread: number): boolean {
-    const { held, unsure } = this.belief(thread);
+    const { held, unsure } = this.viewOf(thread);
     return held !== '' || unsure !== '';
   }
 
@@ -100,8 +100,8 @@ export class LocksWorkload extends Workload {
     return new LocksWorkload(this.spec, place);
   }
 
-  private belief(thread: number): Belief {
-    return this.beliefs.get(thread) ?? { lock: thread % this.spec.locks, held: '', free: null, unsure: '' };
+  private viewOf(thread: number): LockView {
+    return this.views.get(thread) ?? { lock: thread % this.spec.locks, held: '', free: null, unsure: '' };
   }
 }
 

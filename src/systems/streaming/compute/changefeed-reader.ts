@@ -82,7 +82,7 @@ export class ChangefeedReader {
   }
 
   /** Rows that may go in. */
-  get ready(): number {
+  get readyRows(): number {
     if (!ruleOn(this.env.rules, 'R-STREAM-WATERMARK')) return this.held.length;
     return this.countUpTo(this.watermark);
   }
@@ -90,7 +90,7 @@ export class ChangefeedReader {
   poll(ctx: ActorContext): void {
     const atUs = ctx.monotonicUs();
     if (this.asked !== null && atUs < this.asked.atUs + FETCH_TIMEOUT_US) return;
-    if (this.ready >= this.env.spec.channelRows) return;
+    if (this.readyRows >= this.env.spec.channelRows) return;
     this.asked = { id: requestId(ctx), atUs };
     const fetch: Fetch = {
       kind: 'mq.fetch',
@@ -123,7 +123,7 @@ export class ChangefeedReader {
 
   /** About `wanted` rows, up to the end of a transaction. */
   chunk(wanted: number): number {
-    const last = this.held[Math.min(wanted, this.ready) - 1];
+    const last = this.held[Math.min(wanted, this.readyRows) - 1];
     return last === undefined ? 0 : this.countUpTo(last.ts);
   }
 
@@ -131,7 +131,8 @@ export class ChangefeedReader {
   take(wanted: number, table: StateTable): Change[] {
     const taken = this.held.slice(0, this.chunk(wanted));
     this.held = this.held.slice(taken.length);
-    const reached = this.ready === 0 ? this.watermark : minTs(this.watermark, taken.at(-1)?.ts ?? TS_ZERO);
+    const reached =
+      this.readyRows === 0 ? this.watermark : minTs(this.watermark, taken.at(-1)?.ts ?? TS_ZERO);
     this.position = maxTs(this.position, reached);
     return [...new Map(taken.map(({ id, row }) => [id, row]))].flatMap(([id, row]) => [
       ...table.find([id]).map((old) => ({ row: old.row, weight: -1 })),

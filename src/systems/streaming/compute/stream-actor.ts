@@ -66,7 +66,7 @@ export class StreamActor {
   }
 
   get backlog(): number {
-    return this.reader?.ready ?? this.inputs.reduce((sum, { rows }) => sum + rows, 0);
+    return this.reader?.readyRows ?? this.inputs.reduce((sum, { rows }) => sum + rows, 0);
   }
 
   /** Meta has connected it, and gives it barriers. */
@@ -85,7 +85,7 @@ export class StreamActor {
   }
 
   /** It has this barrier, and has not reported it yet. */
-  owes(epoch: Epoch): boolean {
+  isUnreported(epoch: Epoch): boolean {
     return [...this.barriers, ...this.passed].some((each) => each.epoch === epoch);
   }
 

@@ -24,7 +24,7 @@ export function readEpoch(
 ): Choice | null {
   const each = views.map(({ name, committed }) => `${name} ${committed}`).join(', ');
   const common = Math.min(...views.map(({ committed }) => committed));
-  const at = (why: Exclude<QueryEpochReason, readonly ['read.latest', string]>): Choice => ({
+  const latestEpoch = (why: Exclude<QueryEpochReason, readonly ['read.latest', string]>): Choice => ({
     epochs: views.map(() => why[1]),
     why,
   });
@@ -36,15 +36,15 @@ export function readEpoch(
         (view) => !view.creating || (policy === 'global-min' && epochOf(view) > 0),
       );
       const oldest = counted.reduce((a, b) => (epochOf(b) < epochOf(a) ? b : a));
-      return at([`read.${policy}`, epochOf(oldest), oldest.name]);
+      return latestEpoch([`read.${policy}`, epochOf(oldest), oldest.name]);
     }
     case 'involved-min':
-      return at(['read.involved-min', common, each]);
+      return latestEpoch(['read.involved-min', common, each]);
     case 'latest':
       return { epochs: views.map(({ committed }) => committed), why: ['read.latest', each] };
     case 'monotone':
-      return common < seen ? null : at(['read.monotone', common, seen]);
+      return common < seen ? null : latestEpoch(['read.monotone', common, seen]);
     case 'pinned':
-      return at(['read.pinned', pinned]);
+      return latestEpoch(['read.pinned', pinned]);
   }
 }

@@ -27,7 +27,7 @@ import type { JobPuller } from './job-puller.ts';
 import { firstRefused } from './renames.ts';
 
 /** The stale DDL state that a restarted changefeed wrongly keeps without R-DDL-FORGET. */
-export interface Leftover {
+export interface StaleDdlState {
   readonly tables: readonly Table[];
   readonly job: CommittedDdlJob;
 }
@@ -65,7 +65,7 @@ export class DdlManager {
     { checkpoint, barrier }: Position,
     /** True if a job at the checkpoint may not have been executed yet, and so must be executed again. */
     repeats: boolean,
-    private readonly leftover: Leftover | null,
+    private readonly leftover: StaleDdlState | null,
   ) {
     this.passedTs = repeats ? ((checkpoint - 1) as Ts) : checkpoint;
     this.takenTs = this.passedTs;
@@ -83,7 +83,7 @@ export class DdlManager {
     const { rules } = env;
     const atBarrier = stored.barrier === stored.checkpoint || !ruleOn(rules, 'R-DDL-ONCE');
     ctx.sometimes('ddl.next-owner-starts-at-barrier', stored.barrier === stored.checkpoint);
-    const leftover = ruleOn(rules, 'R-DDL-FORGET') ? null : (former?.inHand ?? null);
+    const leftover = ruleOn(rules, 'R-DDL-FORGET') ? null : (former?.currentJobState ?? null);
     return new DdlManager(spec, stored, atBarrier && ruleOn(rules, 'R-DDL-RESUME'), leftover);
   }
 
@@ -208,7 +208,7 @@ export class DdlManager {
     });
   }
 
-  private get inHand(): Leftover | null {
+  private get currentJobState(): StaleDdlState | null {
     const { sending, tablesNow } = this;
     return sending === null || tablesNow === null ? null : { job: sending.job, tables: tablesNow };
   }

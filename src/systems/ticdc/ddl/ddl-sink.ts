@@ -224,7 +224,7 @@ export class DdlSink {
     const failure = (statement ?? this.copier)?.failure ?? null;
     if (failure !== null) this.fail(failure, context);
     else if (statement?.stage === 'done') this.finish(true, context);
-    else if (statement?.runsByItself(context.ctx.monotonicUs()) === true) this.finish(false, context);
+    else if (statement?.continuesAsync(context.ctx.monotonicUs()) === true) this.finish(false, context);
     else if (statement?.stage === 'postponed') this.trace('ddl.postponed', context);
     else if (statement?.stage === 'sent') this.trace('ddl.sent', context);
   }

@@ -49,11 +49,11 @@ export class SqlDdl {
       this.execute(context);
       return;
     }
-    const question: ShowDdlJobs = {
+    const showJobs: ShowDdlJobs = {
       ...{ kind: 'sql.show-ddl-jobs', bytes: REQUEST_BYTES, id: requestNumber(context), tidb: true },
       tables: [before.name, after?.name ?? before.name],
     };
-    this.send(question, true, context);
+    this.send(showJobs, true, context);
   }
 
   /** True if the database is working on a table rewrite, either this change or an earlier index, which can take any amount of time. */
@@ -65,7 +65,7 @@ export class SqlDdl {
   }
 
   /** True if the statement adds an index and TiDB has had it for long enough, so that it can finish asynchronously. */
-  runsByItself(nowUs: number): boolean {
+  continuesAsync(nowUs: number): boolean {
     const isIndex = this.target.tidb && this.stage === 'sent' && this.job.op === 'addIndex';
     return isIndex && nowUs >= (this.request?.connectedAtUs ?? Infinity) + INDEX_WAIT_US;
   }

@@ -130,7 +130,7 @@ export class MetaLog {
     const [unread] = this.unread ?? [];
     if (this.unread === null) return { do: 'list' };
     if (unread !== undefined) return { do: 'read', path: unread };
-    if (this.hasNews() && (this.putAtUs < 0 || nowUs >= this.putAtUs + this.spec.metaFlushUs)) {
+    if (this.hasChanges() && (this.putAtUs < 0 || nowUs >= this.putAtUs + this.spec.metaFlushUs)) {
       this.putAtUs = nowUs;
       const path = metaFilePath(context.env.capture, this.changefeed, requestNumber(context));
       return { do: 'put', path, meta: this.wanted };
@@ -140,7 +140,7 @@ export class MetaLog {
     return nowUs >= this.listedAtUs + COLLECT_EVERY_US ? { do: 'list' } : null;
   }
 
-  private hasNews(): boolean {
+  private hasChanges(): boolean {
     const { written, wanted } = this;
     return (
       written === null ||

@@ -7,7 +7,7 @@ import type { ObjectRequest, ObjectResponse } from '../../object-store/msg.ts';
 import { CONFIG } from '../../testing/capture-cluster.ts';
 import { FakeContext } from '../../testing/fake-context.ts';
 import type { CdcRow } from '../../tikv/msg.ts';
-import { kitOf } from '../testing.ts';
+import { testContext } from '../testing.ts';
 import { MetaLog } from './meta-log.ts';
 import { RedoWriter } from './writer.ts';
 
@@ -22,7 +22,7 @@ function row(ts: number, value = 'x'): CdcRow {
 /** Drives a client of the object store, with responses that the test supplies. */
 class Bench {
   readonly ctx = new FakeContext('capture-a');
-  readonly context = kitOf(this.ctx, CONFIG);
+  readonly context = testContext(this.ctx, CONFIG);
 
   get asked(): ObjectRequest {
     return must(this.ctx.sent.at(-1), 'request').message as ObjectRequest;

@@ -1,9 +1,9 @@
 import { REDO_STORE } from '../../../model/recovery.ts';
-import { type Patience, ServerRequest } from '../sinks/request.ts';
+import { type RetryPolicy, ServerRequest } from '../sinks/request.ts';
 
 export const REQUEST_BYTES = 200;
 
-export function storeRequest(tries: Patience['tries'] = 'redo.tries'): ServerRequest {
+export function storeRequest(tries: RetryPolicy['tries'] = 'redo.tries'): ServerRequest {
   return new ServerRequest(REDO_STORE, {
     tries,
     backoff: { baseMs: 100, capMs: 1_000 },

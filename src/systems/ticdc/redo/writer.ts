@@ -16,7 +16,7 @@ import { rowBytes } from '../row-bytes.ts';
 import { REQUEST_BYTES, storeRequest } from './store.ts';
 
 /** The number of tries for each log file without R-REDO-PATIENCE. */
-const IMPATIENT_TRIES = 3;
+const FEW_TRIES = 3;
 
 /** The rows of one log file. */
 type Part = readonly RedoRow[];
@@ -28,7 +28,7 @@ type Part = readonly RedoRow[];
  */
 export class RedoWriter {
   private rows: RedoRow[] = [];
-  private kept = 0;
+  private bufferedBytes = 0;
   /** The files that the current flush still has to write. */
   private parts: readonly Part[] = [];
   private covers: ReadonlyMap<string, Ts> | null = null;
@@ -49,7 +49,7 @@ export class RedoWriter {
 
   /** The size of the rows that are not in a log file yet. */
   get bytes(): number {
-    return this.kept;
+    return this.bufferedBytes;
   }
 
   /** Buffers a table row. Raw KV writes are skipped, because the redo log can only replay transactions. */
@@ -59,7 +59,7 @@ export class RedoWriter {
     const inserted = value !== null && row.oldValue === null;
     const deleted = value === null ? { oldValue: row.oldValue ?? null } : {};
     this.rows.push({ commitTs, startTs, key, value, inserted, ...deleted, ...(table && { table }) });
-    this.kept += rowBytes(row);
+    this.bufferedBytes += rowBytes(row);
   }
 
   /** Records that all of the table's rows up to `ts` have been added. */
@@ -87,7 +87,7 @@ export class RedoWriter {
     if (this.covers !== null || nowUs < this.flushedAtUs + this.spec.flushUs) return;
     this.flushedAtUs = nowUs;
     this.covers = new Map(this.reachedTs);
-    this.coversBytes = this.kept;
+    this.coversBytes = this.bufferedBytes;
     this.parts = this.divide(this.rows);
     this.rows = [];
     this.next(context);
@@ -109,7 +109,7 @@ export class RedoWriter {
   clone(): RedoWriter {
     const copy = new RedoWriter(this.changefeed, this.spec);
     copy.rows = this.rows.slice();
-    copy.kept = this.kept;
+    copy.bufferedBytes = this.bufferedBytes;
     copy.parts = this.parts;
     copy.covers = this.covers;
     copy.coversBytes = this.coversBytes;
@@ -155,9 +155,7 @@ export class RedoWriter {
       path: rowLogFilePath(context.env.capture, changefeed, maxTs, id),
       changes: rows.map(({ key, commitTs: ts }) => ({ key, ts })),
     };
-    this.request = storeRequest(
-      ruleOn(context.env.rules, 'R-REDO-PATIENCE') ? 'redo.tries' : IMPATIENT_TRIES,
-    );
+    this.request = storeRequest(ruleOn(context.env.rules, 'R-REDO-PATIENCE') ? 'redo.tries' : FEW_TRIES);
     this.request.send(put, context);
   }
 
@@ -165,7 +163,7 @@ export class RedoWriter {
     // Skip tables that were removed during the flush.
     for (const [table, ts] of this.covers ?? []) if (this.reachedTs.has(table)) this.durableTs.set(table, ts);
     this.covers = null;
-    this.kept -= this.coversBytes;
+    this.bufferedBytes -= this.coversBytes;
     this.coversBytes = 0;
   }
 }

@@ -4,7 +4,7 @@ import { US_PER_S } from '../../../model/time.ts';
 import type { ExecuteTxnResponse, TxnRequest } from '../../sql-server/msg.ts';
 import { CONFIG } from '../../testing/capture-cluster.ts';
 import { FakeContext } from '../../testing/fake-context.ts';
-import { kitOf } from '../testing.ts';
+import { testContext } from '../testing.ts';
 import { DATABASE_BACKOFF } from './backoff.ts';
 import { ServerRequest } from './request.ts';
 
@@ -14,9 +14,9 @@ const TIMEOUT_US = 6 * US_PER_S;
 /** A transaction whose statements are on their way. */
 function asking(tries: number) {
   const ctx = new FakeContext('capture-a');
-  const context = kitOf(ctx, CONFIG);
-  const patience = { tries, backoff: DATABASE_BACKOFF, timeoutUs: TIMEOUT_US, statement: 'dml' } as const;
-  const request = new ServerRequest(SERVER, patience);
+  const context = testContext(ctx, CONFIG);
+  const retryPolicy = { tries, backoff: DATABASE_BACKOFF, timeoutUs: TIMEOUT_US, statement: 'dml' } as const;
+  const request = new ServerRequest(SERVER, retryPolicy);
   const statements: TxnRequest = {
     ...{ kind: 'sql.execute', bytes: 1, id: -1, txn: 1 },
     ...{ changefeed: 'cf-1', statements: [], changes: [] },

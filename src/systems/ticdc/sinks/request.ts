@@ -12,7 +12,7 @@ import type { ServerError, Statement } from './errors.ts';
 import { rollBack } from './sql/transaction.ts';
 
 /** The retry policy of requests to a server. When it is exhausted, the error is reported to the changefeed. */
-export interface Patience {
+export interface RetryPolicy {
   readonly tries: LimitId | number;
   readonly backoff: Backoff;
   readonly timeoutUs: number;
@@ -21,7 +21,7 @@ export interface Patience {
 }
 
 /** The retry policy of the Kafka producer (sarama: Producer.Retry, as TiCDC sets it). It is the default. */
-const PRODUCER: Patience = {
+const PRODUCER: RetryPolicy = {
   tries: 'sink.tries',
   backoff: { baseMs: 100, capMs: 100 },
   timeoutUs: 10_000_000,
@@ -40,7 +40,7 @@ type Reply = Message & { readonly id?: number; readonly error?: ServerError | nu
  */
 type Steps = readonly [Numbered, ...Numbered[]];
 
-interface Asked {
+interface PendingRequest {
   readonly steps: Steps;
   /** The index of the step that was sent last. */
   readonly step: number;
@@ -59,32 +59,32 @@ interface Asked {
 
 /** Sends one request at a time to a sink's server. It retries after a timeout and after some errors, so a request may take effect twice. */
 export class ServerRequest {
-  private asked: Asked | null = null;
+  private current: PendingRequest | null = null;
 
   constructor(
     readonly server: ProcessId,
-    private readonly patience: Patience = PRODUCER,
+    private readonly retryPolicy: RetryPolicy = PRODUCER,
   ) {}
 
   get pending(): boolean {
-    return this.asked !== null;
+    return this.current !== null;
   }
 
   /** True if the request has had no response yet, so that it may still take effect. */
   get unanswered(): boolean {
-    return this.asked !== null && this.asked.error === undefined;
+    return this.current !== null && this.current.error === undefined;
   }
 
   /** The step that was sent last, unless the server has refused it. */
   get unansweredStep(): Message | undefined {
-    return this.unanswered ? this.asked?.steps[this.asked.step] : undefined;
+    return this.unanswered ? this.current?.steps[this.current.step] : undefined;
   }
 
   /** The server's error if it will not be retried, or else null. */
   get refusal(): SinkError | null {
-    const { error, tries, triesMax } = this.asked ?? {};
+    const { error, tries, triesMax } = this.current ?? {};
     if (error === undefined) return null;
-    return tries === triesMax || !isRetried(error, this.patience.statement) ? ['sink.error', error] : null;
+    return tries === triesMax || !isRetried(error, this.retryPolicy.statement) ? ['sink.error', error] : null;
   }
 
   /** The error of the last try. Read it after `tick` has returned false. */
@@ -94,12 +94,12 @@ export class ServerRequest {
 
   /** The time at which the current step was sent, or null if the try has ended. */
   get connectedAtUs(): number | null {
-    return this.unanswered && this.asked?.broken === false ? this.asked.atUs : null;
+    return this.unanswered && this.current?.broken === false ? this.current.atUs : null;
   }
 
   get awaited(): AwaitedReply[] {
-    if (this.asked === null) return [];
-    const { error, formerError, broken, atUs } = this.asked;
+    if (this.current === null) return [];
+    const { error, formerError, broken, atUs } = this.current;
     const name = error ?? (broken ? undefined : formerError);
     return [
       {
@@ -118,9 +118,9 @@ export class ServerRequest {
   /** Starts a request of several steps. The caller must pass each message that it receives to `proceeds`, and then to `takes`. */
   sendSteps(steps: Steps, { ctx }: CaptureContext): void {
     const [message] = steps;
-    const { tries } = this.patience;
+    const { tries } = this.retryPolicy;
     const triesMax = typeof tries === 'number' ? tries : ctx.limit(tries);
-    this.asked = {
+    this.current = {
       steps,
       step: 0,
       id: message.id,
@@ -134,78 +134,79 @@ export class ServerRequest {
 
   /** True if the message reports the success of a step other than the last. The next step is then sent, unless this try has ended. */
   proceeds(from: ProcessId, message: Reply, { ctx }: CaptureContext): boolean {
-    const { asked } = this;
-    if (from !== this.server || asked === null || message.id !== asked.id) return false;
-    const step = asked.step + 1;
-    const next = asked.steps[step];
+    const { current } = this;
+    if (from !== this.server || current === null || message.id !== current.id) return false;
+    const step = current.step + 1;
+    const next = current.steps[step];
     if (next === undefined || message.error !== null) return false;
-    if (asked.broken) return true;
-    this.asked = { ...asked, step, atUs: ctx.monotonicUs() };
-    ctx.send(this.server, { ...next, id: asked.id } as Numbered);
+    if (current.broken) return true;
+    this.current = { ...current, step, atUs: ctx.monotonicUs() };
+    ctx.send(this.server, { ...next, id: current.id } as Numbered);
     return true;
   }
 
   /** True if the message ends the request: a success, or a database error that is not retried. `tick` handles all other errors. */
   takes(from: ProcessId, message: Reply): boolean {
-    const { asked } = this;
-    if (from !== this.server || asked === null || message.id !== asked.id) return false;
+    const { current } = this;
+    if (from !== this.server || current === null || message.id !== current.id) return false;
     const { error = null } = message;
-    const { statement } = this.patience;
+    const { statement } = this.retryPolicy;
     const isAnswer = error === null || (statement !== undefined && !isRetried(error, statement));
-    this.asked = isAnswer ? null : { ...asked, error };
+    this.current = isAnswer ? null : { ...current, error };
     return isAnswer;
   }
 
   /** Starts the backoff when the connection to the server breaks. Disconnects caused by other requests do not extend a running backoff. */
   disconnected(peer: ProcessId, { ctx }: CaptureContext): void {
-    if (peer === this.server && this.asked?.broken === false) this.backOff(this.asked, ctx);
+    if (peer === this.server && this.current?.broken === false) this.backOff(this.current, ctx);
   }
 
   /** Handles timeouts and retries. Returns false once the last try has failed, or after an error that is not retried. */
   tick(context: CaptureContext): boolean {
     const { ctx } = context;
-    const { asked } = this;
-    if (asked === null) return true;
-    const { broken, error, atUs } = asked;
+    const { current } = this;
+    if (current === null) return true;
+    const { broken, error, atUs } = current;
     const nowUs = ctx.monotonicUs();
-    if (!broken && error === undefined && nowUs < atUs + this.patience.timeoutUs) return true;
-    if (asked.tries === asked.triesMax || this.refusal !== null) return this.giveUp(asked, ctx);
-    if (!broken) this.backOff(error === undefined ? this.timedOut(asked, ctx) : asked, ctx);
-    else if (nowUs >= atUs) this.sendAgain(asked, context);
+    if (!broken && error === undefined && nowUs < atUs + this.retryPolicy.timeoutUs) return true;
+    if (current.tries === current.triesMax || this.refusal !== null) return this.giveUp(current, ctx);
+    if (!broken) this.backOff(error === undefined ? this.timedOut(current, ctx) : current, ctx);
+    else if (nowUs >= atUs) this.sendAgain(current, context);
     return true;
   }
 
   clone(): ServerRequest {
-    const copy = new ServerRequest(this.server, this.patience);
-    copy.asked = this.asked;
+    const copy = new ServerRequest(this.server, this.retryPolicy);
+    copy.current = this.current;
     return copy;
   }
 
-  private giveUp(asked: Asked, ctx: ActorContext): false {
-    const { tries } = this.patience;
-    if (typeof tries !== 'number') ctx.reaches(tries, asked.tries);
+  private giveUp(current: PendingRequest, ctx: ActorContext): false {
+    const { tries } = this.retryPolicy;
+    if (typeof tries !== 'number') ctx.reaches(tries, current.tries);
     return false;
   }
 
   /** Handles a timeout. A database driver closes its connection then, so the try holds no row locks during the backoff. */
-  private timedOut(asked: Asked, ctx: ActorContext): Asked {
-    if (this.patience.statement === undefined) return asked;
+  private timedOut(current: PendingRequest, ctx: ActorContext): PendingRequest {
+    if (this.retryPolicy.statement === undefined) return current;
     rollBack(this, ctx);
-    return { ...asked, id: null };
+    return { ...current, id: null };
   }
 
-  private backOff(asked: Asked, ctx: ActorContext): void {
-    const { tries, triesMax } = asked;
-    const waitUs = tries === triesMax ? 0 : backoffUs(this.patience.backoff, tries, ctx.rng('sink-backoff'));
-    this.asked = { ...asked, broken: true, atUs: ctx.monotonicUs() + waitUs };
+  private backOff(current: PendingRequest, ctx: ActorContext): void {
+    const { tries, triesMax } = current;
+    const waitUs =
+      tries === triesMax ? 0 : backoffUs(this.retryPolicy.backoff, tries, ctx.rng('sink-backoff'));
+    this.current = { ...current, broken: true, atUs: ctx.monotonicUs() + waitUs };
   }
 
-  private sendAgain({ steps, tries, triesMax, error }: Asked, context: CaptureContext): void {
+  private sendAgain({ steps, tries, triesMax, error }: PendingRequest, context: CaptureContext): void {
     const { ctx } = context;
     const message =
-      this.patience.statement === undefined ? steps[0] : { ...steps[0], id: requestNumber(context) };
+      this.retryPolicy.statement === undefined ? steps[0] : { ...steps[0], id: requestNumber(context) };
     ctx.sometimes('sink.unanswered-request-repeated', error === undefined);
-    this.asked = {
+    this.current = {
       steps,
       step: 0,
       id: message.id,

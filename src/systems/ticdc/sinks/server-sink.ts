@@ -20,13 +20,13 @@ import { R_CKPT_AFTER_FLUSH } from './tikv/raw-sink.ts';
  */
 export abstract class ServerSink implements SpanSink {
   protected rows: MountedRow[] = [];
-  protected underWay: readonly MountedRow[] = [];
+  protected inFlightRows: readonly MountedRow[] = [];
   protected request: ServerRequest;
   protected closed = false;
   private marked: Ts;
   private error: SinkError | null = null;
   private rebuiltAtUs = 0;
-  private kept = 0;
+  private bufferedBytes = 0;
 
   constructor(
     protected readonly scope: SpanScope,
@@ -41,12 +41,12 @@ export abstract class ServerSink implements SpanSink {
   protected abstract wants(row: MountedRow): boolean;
   /** Starts a write if there are rows to write. Called only when no request is in flight. */
   protected abstract write(context: CaptureContext): void;
-  /** Handles the server's response. It must empty `underWay` once all of those rows are at the target. */
+  /** Handles the server's response. It must empty `inFlightRows` once all of those rows are at the target. */
   protected abstract answered(message: Message, context: CaptureContext): void;
   protected abstract copy(): ServerSink;
 
   get inFlight(): number {
-    return this.underWay.length;
+    return this.inFlightRows.length;
   }
 
   get queued(): number {
@@ -54,7 +54,7 @@ export abstract class ServerSink implements SpanSink {
   }
 
   get bytes(): number {
-    return this.kept;
+    return this.bufferedBytes;
   }
 
   get unanswered(): number {
@@ -77,14 +77,14 @@ export abstract class ServerSink implements SpanSink {
 
   checkpoint(context: CaptureContext): Ts {
     if (!ruleOn(context.env.rules, R_CKPT_AFTER_FLUSH)) return this.marked;
-    const first = this.underWay[0] ?? this.rows[0];
+    const first = this.inFlightRows[0] ?? this.rows[0];
     return first === undefined ? this.marked : (Math.min(this.marked, first.ts - 1) as Ts);
   }
 
   enqueue(row: MountedRow): void {
     if (row.ts <= this.startTs || !this.wants(row)) return;
     this.rows.push(row);
-    this.kept += rowBytes(row);
+    this.bufferedBytes += rowBytes(row);
   }
 
   mark(ts: Ts, context: CaptureContext): void {
@@ -120,13 +120,13 @@ export abstract class ServerSink implements SpanSink {
   clone(): ServerSink {
     const copy = this.copy();
     copy.rows = this.rows.slice();
-    copy.underWay = this.underWay;
+    copy.inFlightRows = this.inFlightRows;
     copy.request = this.request.clone();
     copy.closed = this.closed;
     copy.marked = this.marked;
     copy.error = this.error;
     copy.rebuiltAtUs = this.rebuiltAtUs;
-    copy.kept = this.kept;
+    copy.bufferedBytes = this.bufferedBytes;
     return copy;
   }
 
@@ -139,31 +139,31 @@ export abstract class ServerSink implements SpanSink {
     context.ctx.sometimes('sink.rebuilt');
     this.error = error;
     this.request = new ServerRequest(this.server);
-    this.takeBack();
+    this.requeue();
   }
 
   /** Returns the rows in flight to the front of the queue. */
-  protected takeBack(): void {
-    this.rows = [...this.underWay, ...this.rows];
-    this.underWay = [];
+  protected requeue(): void {
+    this.rows = [...this.inFlightRows, ...this.rows];
+    this.inFlightRows = [];
   }
 
   /** Records that the rows in flight are durable at the target. */
   protected arrived({ ctx, env }: CaptureContext): void {
     const { changefeed, span } = this.scope;
     const { capture } = env;
-    for (const row of this.underWay) {
+    for (const row of this.inFlightRows) {
       const { key, ts } = row;
-      this.kept -= rowBytes(row);
+      this.bufferedBytes -= rowBytes(row);
       ctx.trace({ kind: 'sink.wrote', capture, changefeed, span, key, ts });
     }
-    this.underWay = [];
+    this.inFlightRows = [];
     this.error = null;
   }
 
   protected traceSent(request: number, { ctx, env }: CaptureContext): void {
     const { changefeed, span } = this.scope;
-    const rows = this.underWay.length;
+    const rows = this.inFlightRows.length;
     ctx.trace({ kind: 'sink.sent', capture: env.capture, changefeed, span, request, rows });
   }
 

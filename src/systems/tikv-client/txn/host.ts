@@ -42,7 +42,7 @@ export type TxnWrite = Mutation & { readonly sourceTs?: Ts };
 export type Progress = 'made' | 'lock-wait' | 'none';
 
 /** What its client says of a transaction as it goes on. */
-export type TxnNews =
+export type TxnEvent =
   | { readonly type: 'begun'; readonly startTs: Ts }
   /** Under locks if there is a `forUpdateTs`. */
   | {
@@ -96,6 +96,6 @@ export interface TxnHost {
   sleep(caller: TxnCaller, us: number, ctx: ActorContext): void;
   /** Another caller, which takes over the work of this one and goes on after it has ended; null for a host that must write nothing more. */
   background(caller: TxnCaller, ctx: ActorContext): TxnCaller | null;
-  tell(caller: TxnCaller, news: TxnNews, ctx: ActorContext): void;
+  trace(caller: TxnCaller, event: TxnEvent, ctx: ActorContext): void;
   end(caller: TxnCaller, how: Ending, ctx: ActorContext): void;
 }

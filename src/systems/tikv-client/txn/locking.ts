@@ -58,7 +58,7 @@ export function onLocked(
   });
   caller.work = work;
   const isRepeated = lockTs !== undefined && lockTs > forUpdateTs && host.repeatsWithFreshTs;
-  if (!isRepeated) host.tell(caller, { type: 'read', startTs, forUpdateTs, keys, values: read }, ctx);
+  if (!isRepeated) host.trace(caller, { type: 'read', startTs, forUpdateTs, keys, values: read }, ctx);
   if (before.locks === 'none') armHeartBeat(caller, host, ctx);
   if (isRepeated) onLockConflict(caller, host, ctx);
   else if (allDone(work)) return true;
@@ -87,7 +87,7 @@ export function onForUpdateTs(caller: TxnCaller, forUpdateTs: Ts, host: TxnHost,
   }
   // The value came with the fair lock, and is as of the lock's ts: the lock may have been lost since.
   const { key, lockTs = forUpdateTs } = must(mutations.at(-1), 'the key of the statement');
-  host.tell(
+  host.trace(
     caller,
     { type: 'read', startTs, forUpdateTs: lockTs, keys: [key], values: values.slice(-1) },
     ctx,

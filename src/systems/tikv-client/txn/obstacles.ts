@@ -8,9 +8,9 @@ import {
   inquire,
   onSecondary as secondaryAnswered,
   onStatus as statusAnswered,
-  onTold as keyTold,
-} from './lock-inquiry.ts';
-import type { Step } from './lock-inquiry.ts';
+  onKeyResolved as keyTold,
+} from './lock-resolution.ts';
+import type { Step } from './lock-resolution.ts';
 import { nowTs, send, workOf } from './send.ts';
 import { withItem } from './work.ts';
 import type { TxnWork } from './work.ts';
@@ -36,16 +36,20 @@ export function onObstacle(
 ): void {
   const work = workOf(caller);
   const [lock] = locks;
-  host.tell(caller, { type: 'blocked', key: lock.key, lockTs: lock.startTs }, ctx);
+  host.trace(caller, { type: 'blocked', key: lock.key, lockTs: lock.startTs }, ctx);
   caller.work = withItem(work, index, { state: 'blocked' });
-  const { inquiry, asks } = inquire(lock, work.phase === 'read' ? work.startTs : TS_ZERO, nowTs(work, ctx));
+  const { resolution, asks } = inquire(
+    lock,
+    work.phase === 'read' ? work.startTs : TS_ZERO,
+    nowTs(work, ctx),
+  );
   const keys = locks
     .filter(({ startTs, isPessimistic }) => startTs === lock.startTs && isPessimistic === lock.isPessimistic)
     .map(({ key }) => key);
   take(
     caller,
     index,
-    { inquiry: { ...inquiry, keys, clearsRegion: work.phase !== 'read' }, asks },
+    { resolution: { ...resolution, keys, clearsRegion: work.phase !== 'read' }, asks },
     host,
     ctx,
   );
@@ -90,7 +94,7 @@ export function onSecondary(
   if (obstacle !== null) take(caller, index, secondaryAnswered(obstacle, answer), host, ctx);
 }
 
-export function onTold(caller: TxnCaller, index: number): Next {
+export function onKeyResolved(caller: TxnCaller, index: number): Next {
   const work = workOf(caller);
   const before = work.items[index]?.obstacle ?? null;
   if (before === null) return 'wait';
@@ -103,17 +107,17 @@ export function onTold(caller: TxnCaller, index: number): Next {
 function take(
   caller: TxnCaller,
   index: number,
-  { inquiry, asks }: Step,
+  { resolution, asks }: Step,
   host: TxnHost,
   ctx: ActorContext,
 ): void {
-  const { lock, phase, commitTs } = inquiry;
+  const { lock, phase, commitTs } = resolution;
   if (phase === 'telling') {
     ctx.sometimes('txn.lock-committed-by-other', commitTs !== TS_ZERO);
     ctx.sometimes('txn.lock-rolled-back-by-other', commitTs === TS_ZERO);
-    host.tell(caller, { type: 'resolved', key: lock.key, lockTs: lock.startTs, commitTs }, ctx);
+    host.trace(caller, { type: 'resolved', key: lock.key, lockTs: lock.startTs, commitTs }, ctx);
   }
-  caller.work = withItem(workOf(caller), index, { obstacle: inquiry });
+  caller.work = withItem(workOf(caller), index, { obstacle: resolution });
   for (const { key, body } of asks) send(caller, index, key, body, host, ctx);
 }
 

@@ -16,7 +16,7 @@ import { armHeartBeat, heartBeat, onHeartBeatEnded } from './heartbeats.ts';
 import type { Progress, TxnCaller, TxnHost, TxnWrite } from './host.ts';
 import { lockWaitLeftUs } from './lock-request.ts';
 import { beginLocking, onForUpdateTs, onLockConflict, onLocked, withLockTs } from './locking.ts';
-import { onObstacle, onSecondary, onStatus, onTold } from './obstacles.ts';
+import { onObstacle, onSecondary, onStatus, onKeyResolved } from './obstacles.ts';
 import type { Next } from './obstacles.ts';
 import { ageMs, workOf } from './send.ts';
 import { commitOptions } from './sizes.ts';
@@ -56,14 +56,15 @@ export const transaction = {
     const index = call.spec.tag;
     const { phase } = workOf(caller);
     if (response.kind !== 'kv.txn-heart-beat-response')
-      host.tell(caller, { type: 'answered', progress: progressOf(response, phase) }, ctx);
+      host.trace(caller, { type: 'answered', progress: progressOf(response, phase) }, ctx);
     switch (response.kind) {
       case 'kv.pessimistic-lock-response':
         if (response.keyError !== null) onLockError(caller, call, response.keyError, host, ctx);
         else if (onLocked(caller, index, response, host, ctx)) nextStatement(caller, host, ctx);
         return;
       case 'kv.pessimistic-rollback-response':
-        if (phase === 'lock' || phase === 'prewrite') follow(caller, index, onTold(caller, index), host, ctx);
+        if (phase === 'lock' || phase === 'prewrite')
+          follow(caller, index, onKeyResolved(caller, index), host, ctx);
         else onRolledBack(caller, index, host, ctx);
         return;
       case 'kv.get-response':
@@ -91,7 +92,7 @@ export const transaction = {
         onSecondary(caller, index, response, host, ctx);
         return;
       case 'kv.resolve-lock-response':
-        follow(caller, index, onTold(caller, index), host, ctx);
+        follow(caller, index, onKeyResolved(caller, index), host, ctx);
         return;
       case 'kv.txn-heart-beat-response':
         onHeartBeatEnded(caller);
@@ -136,7 +137,7 @@ function start(caller: TxnCaller, startTs: Ts, host: TxnHost, ctx: ActorContext)
     const options = { ...work.options, lockTtlMs, keepAlive: true };
     caller.work = { ...work, forUpdateTs: startTs, options } satisfies TxnWork;
   } else caller.work = work;
-  host.tell(caller, { type: 'begun', startTs }, ctx);
+  host.trace(caller, { type: 'begun', startTs }, ctx);
   nextStatement(caller, host, ctx);
 }
 
@@ -146,7 +147,7 @@ function nextStatement(caller: TxnCaller, host: TxnHost, ctx: ActorContext): voi
   const end = statements[before.statements];
   if (end === undefined) {
     caller.work = { ...before, phase: 'idle', items: [] } satisfies TxnWork;
-    if (ending === 'open') host.tell(caller, { type: 'idle', startTs: before.startTs }, ctx);
+    if (ending === 'open') host.trace(caller, { type: 'idle', startTs: before.startTs }, ctx);
     else if (ending === 'rollback') rollback(caller, ['failure.rolled-back'], false, host, ctx);
     else beginCommit(caller, host.writesOf(caller, before.values), host, ctx);
     return;
@@ -183,7 +184,7 @@ function onRead(
 function onAllRead(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
   const { startTs, values: all, items } = workOf(caller);
   const [keys, values] = [items.map(({ key }) => key), all.slice(all.length - items.length)];
-  host.tell(caller, { type: 'read', startTs, forUpdateTs: null, keys, values }, ctx);
+  host.trace(caller, { type: 'read', startTs, forUpdateTs: null, keys, values }, ctx);
   nextStatement(caller, host, ctx);
 }
 
@@ -202,7 +203,7 @@ function onLockError(caller: TxnCaller, call: Call, error: KeyError, host: TxnHo
 
 function beginCommit(caller: TxnCaller, writes: readonly TxnWrite[], host: TxnHost, ctx: ActorContext): void {
   const before = workOf(caller);
-  host.tell(caller, { type: 'committing', startTs: before.startTs, keys: writes.length }, ctx);
+  host.trace(caller, { type: 'committing', startTs: before.startTs, keys: writes.length }, ctx);
   if (writes.length === 0) {
     if (before.locks === 'none') host.end(caller, 'acked', ctx);
     else beginPhase(caller, 'release', host, ctx);
@@ -236,7 +237,7 @@ function prewrite(caller: TxnCaller, floor: Ts, host: TxnHost, ctx: ActorContext
   caller.work = { ...work, minCommitTs, locks: 'prewritten' } satisfies TxnWork;
   // Answers that an earlier attempt has lost say nothing of this one.
   caller.undetermined = false;
-  host.tell(caller, { type: 'prewriting', startTs: work.startTs }, ctx);
+  host.trace(caller, { type: 'prewriting', startTs: work.startTs }, ctx);
   beginPhase(caller, 'prewrite', host, ctx);
   if (work.options.keepAlive && work.locks === 'none') armHeartBeat(caller, host, ctx);
 }
@@ -331,7 +332,7 @@ function onCommitError(
 function tellCommitted(caller: TxnCaller, protocol: CommitProtocol, host: TxnHost, ctx: ActorContext): void {
   const { startTs, commitTs, mutations } = workOf(caller);
   const keys = mutations.map((mutation) => mutation.key);
-  host.tell(caller, { type: 'committed', startTs, commitTs, keys, protocol }, ctx);
+  host.trace(caller, { type: 'committed', startTs, commitTs, keys, protocol }, ctx);
 }
 
 /* ---- giving up ------------------------------------------------------------------------------------------------ */
@@ -391,7 +392,7 @@ function onRolledBack(caller: TxnCaller, index: number, host: TxnHost, ctx: Acto
 function abort(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
   const { startTs, error, again, retriesUntilUs } = workOf(caller);
   const isRetried = again && host.planOf(caller).ending === undefined && ctx.monotonicUs() < retriesUntilUs;
-  host.tell(caller, { type: 'conflict', startTs, error, isRetried }, ctx);
+  host.trace(caller, { type: 'conflict', startTs, error, isRetried }, ctx);
   if (!isRetried) {
     host.end(caller, 'failed', ctx);
     return;
@@ -414,7 +415,7 @@ function giveUp(caller: TxnCaller, error: ClientFailure, host: TxnHost, ctx: Act
   const doubtful = phase === 'commit' || (phase === 'prewrite' && asyncCommit) || mayBeOnePc;
   const how = doubtful && caller.undetermined ? 'unknown' : 'failed';
   ctx.sometimes('txn.outcome-unknown', how === 'unknown');
-  host.tell(caller, { type: how === 'unknown' ? 'unknown' : 'aborted', startTs, error }, ctx);
+  host.trace(caller, { type: how === 'unknown' ? 'unknown' : 'aborted', startTs, error }, ctx);
   // Its locks would block others and hold the resolved ts until they expire (client-go: txnkv/transaction/2pc.go, cleanup).
   const mayHoldLocks = work.mutations.length > 0 && (work.locks !== 'none' || work.forUpdateTs !== undefined);
   const cleaner = how === 'failed' && mayHoldLocks ? host.background(caller, ctx) : null;

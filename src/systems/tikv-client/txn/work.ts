@@ -4,7 +4,7 @@ import { TS_ZERO } from '../../../model/ts.ts';
 import type { TxnPhase } from '../../../model/txn.ts';
 import type { ClientFailure } from '../../../model/words/clients.ts';
 import type { TxnWrite } from './host.ts';
-import type { Inquiry } from './lock-inquiry.ts';
+import type { LockResolution } from './lock-resolution.ts';
 import type { CommitOptions } from './sizes.ts';
 
 /** A key that is being read, or a batch of keys that is being locked, committed or rolled back. Frozen. */
@@ -15,7 +15,7 @@ export interface Item {
   readonly writes: readonly TxnWrite[];
   readonly state: 'open' | 'done' | 'blocked' | 'asleep';
   /** What is being found out about a lock in its way. */
-  readonly obstacle: Inquiry | null;
+  readonly obstacle: LockResolution | null;
 }
 
 /**

@@ -40,8 +40,8 @@ export function publish(c: CdcState, { candidate, unapplied, regions }: Resolved
       group.requestIds.push(downstream.requestId);
     }
   }
-  for (const { stream, ts, regions: told, requestIds } of groups.values()) {
-    sendResolved(c, stream, ts, { regions: told, requestIds }, ctx);
+  for (const { stream, ts, regions: regionIds, requestIds } of groups.values()) {
+    sendResolved(c, stream, ts, { regions: regionIds, requestIds }, ctx);
   }
 }
 

@@ -64,8 +64,11 @@ function rowsOfModifies(engine: KvEngine, modifies: readonly Modify[], rules: Ro
 /** A value that is not inlined was written by the same command, or by an earlier one of the same transaction. */
 function longValue(modifies: readonly Modify[], engine: KvEngine, key: string, lock: Lock): string | null {
   if (lock.type !== 'put' || lock.shortValue !== null) return lock.shortValue;
-  const at = versionKey(key, lock.startTs);
-  return modifies.find((m) => m.cf === 'default' && m.key === at)?.value ?? engine.getCf('default', at);
+  const storedKey = versionKey(key, lock.startTs);
+  return (
+    modifies.find((m) => m.cf === 'default' && m.key === storedKey)?.value ??
+    engine.getCf('default', storedKey)
+  );
 }
 
 /** Others may have committed between a pessimistic transaction's start and its lock, but nobody since (R-CDC-OLD-VALUE). */

@@ -18,7 +18,7 @@ export type Gone = 'merged' | 'removed' | 'overtaken';
  * its target gone, and could join a majority that rolls the committed merge back. TiKV queues a peer's destruction behind all its
  * committed entries (`handle_destroy_peer`).
  */
-export function owesMerge(s: Store, { raft, appliedIndex }: Peer): boolean {
+export function hasUnappliedMerge(s: Store, { raft, appliedIndex }: Peer): boolean {
   for (let index = appliedIndex + 1; index <= raft.committed; index++) {
     const entry = raft.entryAt(index);
     const command = entry === null ? null : commandOf(entry);
@@ -47,8 +47,8 @@ export function destroyPeer(
   loseLocks(s, peer, ctx);
   s.peers.delete(region);
   s.dirty = s.dirty.filter((id) => id !== region);
-  s.mergeWishes.delete(region);
-  s.memberWishes.delete(region);
+  s.pendingMerges.delete(region);
+  s.pendingConfChanges.delete(region);
   const known = s.tombstones.get(region);
   s.tombstones.set(region, {
     peer: Math.max(peer.id, known?.peer ?? 0),

@@ -2,7 +2,7 @@ import type { PeerId, RegionId, StoreId } from '../../../model/ids.ts';
 import type { Region } from '../../../model/region.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
 import type { GcPeer, GcPeerResponse, RegionRaftMessage } from '../msg.ts';
-import { destroyPeer, owesMerge } from './destroy.ts';
+import { destroyPeer, hasUnappliedMerge } from './destroy.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
@@ -85,7 +85,7 @@ export function onGcPeer(s: Store, message: GcPeer, ctx: ActorContext): void {
   }
   const isStale = peer !== undefined && peer.id <= id;
   // Without an answer, the leader sends its reminder again.
-  if (isStale && owesMerge(s, peer)) return;
+  if (isStale && hasUnappliedMerge(s, peer)) return;
   ctx.sometimes('raft.stale-peer-collected', isStale, region);
   if (isStale) destroyPeer(s, peer, ['gone.removed-meanwhile'], ctx, 'removed');
   const tombstone = s.tombstones.get(region);

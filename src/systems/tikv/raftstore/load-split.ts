@@ -41,8 +41,8 @@ export function sampleRead(s: Store, peer: Peer, key: string, ctx: ActorContext)
 /** Reservoir sampling: every read of the window is as likely to stay. */
 function draw(load: LoadSample, key: string, ctx: ActorContext): readonly string[] {
   if (!ctx.reaches('split.load-samples', load.window.length)) return [...load.window, key];
-  const at = ctx.rng('load-split').below(load.reads + 1);
-  return at < load.window.length ? load.window.map((each, i) => (i === at ? key : each)) : load.window;
+  const index = ctx.rng('load-split').below(load.reads + 1);
+  return index < load.window.length ? load.window.map((each, i) => (i === index ? key : each)) : load.window;
 }
 
 function closeWindow(s: Store, load: LoadSample): LoadSample {

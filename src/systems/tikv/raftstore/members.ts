@@ -30,23 +30,23 @@ import { commitEagerly } from './urgent.ts';
 
 /* ---- before the log ------------------------------------------------------------------------------------------------ */
 
-export function tryMemberWishes(s: Store, ctx: ActorContext): void {
-  for (const [region, wish] of s.memberWishes) {
+export function tryPendingConfChanges(s: Store, ctx: ActorContext): void {
+  for (const [region, pending] of s.pendingConfChanges) {
     const peer = s.peers.get(region);
-    if (peer === undefined || !peer.isLeader || peer.region.epoch.confVer !== wish.epoch.confVer) {
-      s.memberWishes.delete(region);
+    if (peer === undefined || !peer.isLeader || peer.region.epoch.confVer !== pending.epoch.confVer) {
+      s.pendingConfChanges.delete(region);
       continue;
     }
-    const command = commandOfStep(peer.region, wish.step);
+    const command = commandOfStep(peer.region, pending.step);
     const impossible = refusal(peer, command);
     const waits = impossible ?? obstacleNow(s, peer, command);
     const refused = impossible ?? (waits === null ? unsafe(s, peer, command, ctx) : null);
     const obstacle = refused ?? waits;
     if (obstacle === null && proposeChange(s, peer, command, ctx)) {
-      s.memberWishes.delete(region);
-    } else if (refused !== null || ctx.monotonicUs() >= wish.untilUs) {
-      s.memberWishes.delete(region);
-      failOperator(s, wish.operator, region, obstacle ?? ['cancel.proposal-dropped'], ctx);
+      s.pendingConfChanges.delete(region);
+    } else if (refused !== null || ctx.monotonicUs() >= pending.untilUs) {
+      s.pendingConfChanges.delete(region);
+      failOperator(s, pending.operator, region, obstacle ?? ['cancel.proposal-dropped'], ctx);
     }
   }
 }
@@ -109,7 +109,7 @@ function unsafe(
 function obstacleNow(s: Store, peer: Peer, command: ChangePeersCommand): OperatorStepFailure | null {
   if (peer.raft.leadTransferee !== 0) return ['cancel.transferring'];
   if (peer.raft.confChangePending || peer.raft.isForced) return ['cancel.peers-changing'];
-  if (s.mergeWishes.has(peer.region.id)) return ['cancel.merging'];
+  if (s.pendingMerges.has(peer.region.id)) return ['cancel.merging'];
   const late = command.changes.find((c) => c.change === 'promote' && lagging(s, peer, c.peer));
   return late === undefined ? null : ['cancel.not-caught-up', late.peer];
 }

@@ -30,7 +30,7 @@ export function keepInMemory(
   ctx: ActorContext,
 ): boolean {
   const region = peer.region.id;
-  const isLeaving = peer.transfer !== null || peer.raft.leadTransferee !== 0 || s.mergeWishes.has(region);
+  const isLeaving = peer.transfer !== null || peer.raft.leadTransferee !== 0 || s.pendingMerges.has(region);
   if (isLeaving || peer.appliedIndex < peer.locksLoggedUntil) return false;
   const bytes = ((peer.memoryLocks?.size ?? 0) + locks.length) * MEMORY_LOCK_BYTES;
   if (ctx.reaches('txn.memory-lock-bytes', bytes - 1, region)) return false;

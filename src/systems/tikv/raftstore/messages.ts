@@ -4,7 +4,7 @@ import type { ActorContext } from '../../../sim/actor.ts';
 import type { RaftBatch, RegionRaftMessage } from '../msg.ts';
 import { noteRepeatedAnswer } from './answers.ts';
 import { answerCandidate, asksForVote, countVote, noteVote } from './ballots.ts';
-import { destroyPeer, owesMerge } from './destroy.ts';
+import { destroyPeer, hasUnappliedMerge } from './destroy.ts';
 import { votesTooEarly } from './early-votes.ts';
 import { fromRemoved, isPastMerge, sendGc, wasRemovedBeforeMerge } from './gc-peers.ts';
 import { hearLeader, wake } from './hibernate.ts';
@@ -80,7 +80,7 @@ export function turnsAway(s: Store, item: RegionRaftMessage): boolean {
   if (buried(s, item) || s.failedStores.includes(item.fromStore)) return true;
   const peer = s.peers.get(item.region);
   if (peer === undefined) return awaitsSplit(s, item);
-  if (peer.id < item.toPeer) return owesMerge(s, peer);
+  if (peer.id < item.toPeer) return hasUnappliedMerge(s, peer);
   return peer.id > item.toPeer || fromRemoved(peer, item);
 }
 
@@ -132,7 +132,7 @@ function refusesSnapshot(s: Store, peer: Peer, item: RegionRaftMessage, ctx: Act
 function receiverOf(s: Store, item: RegionRaftMessage, ctx: ActorContext): Peer | null {
   const peer = s.peers.get(item.region);
   if (peer !== undefined && peer.id >= item.toPeer) return peer;
-  if (peer !== undefined && owesMerge(s, peer)) return null;
+  if (peer !== undefined && hasUnappliedMerge(s, peer)) return null;
   // Ids rise: a Region that has a newer peer here has removed the older one.
   ctx.sometimes('raft.peer-replaced-by-newer', peer !== undefined, item.region);
   if (peer !== undefined) destroyPeer(s, peer, ['gone.replaced'], ctx, 'removed');

@@ -4,7 +4,7 @@ import type { ActorContext } from '../../../sim/actor.ts';
 import type { AskSplit, AskSplitResponse, OperatorStep } from '../../pd/msg.ts';
 import { splitCommand } from './command.ts';
 import { wake } from './hibernate.ts';
-import { tryMemberWishes } from './members.ts';
+import { tryPendingConfChanges } from './members.ts';
 import { prepareObstacle } from './merge.ts';
 import { failOperator, NO_OPERATOR } from './pd-reports.ts';
 import type { Peer } from './peer.ts';
@@ -39,14 +39,14 @@ export function onOperatorStep(s: Store, message: OperatorStep, ctx: ActorContex
       askSplit(s, peer, operator, step.splitKeys, ctx);
       return;
     case 'merge': {
-      if (s.mergeWishes.has(region)) return;
+      if (s.pendingMerges.has(region)) return;
       const obstacle = prepareObstacle(s, peer, step.target);
       if (obstacle?.[0] === 'cancel.not-adjacent' || obstacle?.[0] === 'cancel.different-stores') {
         failOperator(s, operator, region, obstacle, ctx);
         return;
       }
       const untilUs = ctx.monotonicUs() + MERGE_PATIENCE * s.options.config.pd.operatorTimeoutUs;
-      s.mergeWishes.set(region, { target: step.target, operator, untilUs });
+      s.pendingMerges.set(region, { target: step.target, operator, untilUs });
       return;
     }
     case 'change-peer':
@@ -55,8 +55,8 @@ export function onOperatorStep(s: Store, message: OperatorStep, ctx: ActorContex
       // Pushed again by a heartbeat that crossed the change itself.
       if (!sameEpoch(message.epoch, peer.region.epoch)) return;
       const untilUs = ctx.monotonicUs() + s.options.config.pd.operatorTimeoutUs;
-      s.memberWishes.set(region, { step, epoch: message.epoch, operator, untilUs });
-      tryMemberWishes(s, ctx);
+      s.pendingConfChanges.set(region, { step, epoch: message.epoch, operator, untilUs });
+      tryPendingConfChanges(s, ctx);
       return;
     }
   }

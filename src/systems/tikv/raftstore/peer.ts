@@ -20,7 +20,7 @@ export interface Proposal {
 }
 
 /** Leadership that PD wants handed over (`transfer.ts`). */
-export interface TransferWish {
+export interface PendingTransfer {
   readonly toStore: StoreId;
   readonly operator: number;
   readonly untilUs: number;
@@ -149,7 +149,7 @@ export class Peer {
   /** It has sent MsgTimeoutNow, and has committed nothing that it proposed since. */
   leaseSuspect = false;
   /** Leadership that this leader is to hand over. */
-  transfer: TransferWish | null = null;
+  transfer: PendingTransfer | null = null;
   /** Peers that PD was last told are behind. */
   reportedPending: readonly PeerId[] = SHARED_EMPTY_LIST;
   /** Members that were removed and have not confirmed that they are gone. Durable. */
@@ -212,7 +212,7 @@ export class Peer {
   /** The target as it was when it absorbed this Region on other stores; null until one of them has said so. */
   mergedInto: Region | null = null;
   /** Stores that saw the merge's target move on and want it undone (R-ROLLBACK-MAJORITY). */
-  rollbackWishes: readonly StoreId[] = SHARED_EMPTY_LIST;
+  rollbackVotes: readonly StoreId[] = SHARED_EMPTY_LIST;
   /** When the first of them said so (monotonic µs). */
   rollbackSinceUs = 0;
   /** Stores of senders that this peer does not know as members: it may have slept through their coming. */
@@ -227,7 +227,7 @@ export class Peer {
   /** When the lease was last to be renewed without a read or a write, and under which context; null when that is over. */
   renewal: { readonly context: string; readonly startedUs: number } | null = null;
   /** The members whose zones this leader's raft node was told, as of that edition of the zone book. */
-  zonesTold: { readonly region: Region; readonly edition: number } | null = null;
+  zonesSent: { readonly region: Region; readonly edition: number } | null = null;
   /** What it knows of zones itself, where the store does not keep that for all. Replaced, never changed. */
   zones: ZoneBook | null = null;
   /** When it last passed its leader's entries on (monotonic µs); 0 before. */
@@ -331,7 +331,7 @@ export class Peer {
     copy.sync = this.sync;
     copy.observeId = this.observeId;
     copy.snapshotsSent = this.snapshotsSent && new Map(this.snapshotsSent);
-    copy.rollbackWishes = sliceOrSharedEmpty(this.rollbackWishes);
+    copy.rollbackVotes = sliceOrSharedEmpty(this.rollbackVotes);
     copy.rollbackSinceUs = this.rollbackSinceUs;
     copy.ballot = this.ballot;
     copy.mergedInto = this.mergedInto;
@@ -347,7 +347,7 @@ export class Peer {
     copy.heardUs = this.heardUs && new Map(this.heardUs);
     copy.renewal = this.renewal;
     copy.unled = this.unled;
-    copy.zonesTold = this.zonesTold;
+    copy.zonesSent = this.zonesSent;
     copy.relayedUs = this.relayedUs;
     copy.zones = this.zones;
     copy.transfer = this.transfer;

@@ -97,8 +97,8 @@ function onStepDown(s: Store, peer: Peer, ctx: ActorContext): void {
   peer.leaseUntilUs = 0;
   peer.leaseSuspect = false;
   peer.leaseMarks = SHARED_EMPTY_LIST;
-  s.mergeWishes.delete(peer.region.id);
-  s.memberWishes.delete(peer.region.id);
+  s.pendingMerges.delete(peer.region.id);
+  s.pendingConfChanges.delete(peer.region.id);
   peer.transfer = null;
   peer.locksLoggedUntil = 0;
   peer.renewal = null;
@@ -171,17 +171,17 @@ function noticeCommit(s: Store, peer: Peer, ctx: ActorContext): void {
 /** A quorum answered for everything up to the commit index: the lease counts from when that was proposed. */
 function renewLease(s: Store, peer: Peer): void {
   if (!peer.isLeader || !peer.raft.committedInTerm()) return;
-  const standing = committedUnapplied(peer, 'split') || peer.raft.isForced || peer.raft.leadTransferee !== 0;
+  const isBlocked = committedUnapplied(peer, 'split') || peer.raft.isForced || peer.raft.leadTransferee !== 0;
   let done = 0;
   for (const mark of peer.leaseMarks) {
     if (mark.index > peer.committed) break;
     const until = mark.atUs + s.options.config.raft.leaderLeaseUs;
-    if (until > peer.leaseUntilUs && !standing) peer.leaseUntilUs = until;
+    if (until > peer.leaseUntilUs && !isBlocked) peer.leaseUntilUs = until;
     done++;
   }
   if (done === 0) return;
   peer.leaseMarks = sliceOrSharedEmpty(peer.leaseMarks, done);
-  if (!standing) peer.leaseSuspect = false;
+  if (!isBlocked) peer.leaseSuspect = false;
 }
 
 /* ---- outgoing raft messages ------------------------------------------------------------------------------ */

@@ -96,10 +96,10 @@ export function onReadStates(s: Store, peer: Peer, states: readonly ReadState[],
       peer.renewal = null;
       continue;
     }
-    const at = peer.reads.findIndex((read) => read.context === state.context);
-    const read = peer.reads[at];
+    const index = peer.reads.findIndex((read) => read.context === state.context);
+    const read = peer.reads[index];
     if (read === undefined) continue;
-    peer.reads = peer.reads.toSpliced(at, 1);
+    peer.reads = peer.reads.toSpliced(index, 1);
     extendLease(s, peer, read.startedUs);
     peer.confirmed = appendedTo(peer.confirmed, { index: state.index, read });
   }

@@ -25,20 +25,20 @@ export function askZones(s: Store, ctx: ActorContext): void {
 export function onZones(s: Store, { stores }: GetStoresResponse): void {
   for (const { store, zone } of stores) s.zones.learn(store, zone);
   if (s.options.config.replication.zonesIn === 'store') return;
-  const told = s.zones.clone();
-  for (const peer of s.peers.values()) peer.zones = told;
+  const zones = s.zones.clone();
+  for (const peer of s.peers.values()) peer.zones = zones;
   s.meter.zoneNews += s.peers.size;
 }
 
 /** A leader's raft node hears of the zones of all members whenever these or the book changed. */
 export function tellZones(s: Store, peer: Peer): void {
-  const { region, raft, zonesTold } = peer;
+  const { region, raft, zonesSent } = peer;
   const zones = s.options.config.replication.zonesIn === 'store' ? s.zones : peer.zones;
   if (zones === null) return;
   const { edition } = zones;
-  if (raft.role !== 'leader' || (zonesTold?.region === region && zonesTold.edition === edition)) return;
+  if (raft.role !== 'leader' || (zonesSent?.region === region && zonesSent.edition === edition)) return;
   for (const { id, storeId } of region.peers) raft.assignZone(id, zones.zoneOf(storeId));
-  peer.zonesTold = { region, edition };
+  peer.zonesSent = { region, edition };
 }
 
 /**

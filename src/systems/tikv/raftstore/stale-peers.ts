@@ -1,7 +1,7 @@
 import type { PdMessage, ValidatePeer, ValidatePeerResponse } from '../../pd/msg.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
 import type { CheckStalePeer } from '../msg.ts';
-import { destroyPeer, owesMerge } from './destroy.ts';
+import { destroyPeer, hasUnappliedMerge } from './destroy.ts';
 import { ANY_PEER, sendGc, wasRemovedBeforeMerge } from './gc-peers.ts';
 import { doubtSilentLeader, wake } from './hibernate.ts';
 import type { Peer } from './peer.ts';
@@ -86,6 +86,6 @@ export function onPeerValidated(s: Store, message: ValidatePeerResponse, ctx: Ac
   const peer = s.peers.get(message.region);
   if (peer === undefined || peer.id !== message.peer || known === null || hasLeader(peer)) return;
   const member = known.peers.some((p) => p.id === peer.id);
-  if (member || known.epoch.confVer <= peer.region.epoch.confVer || owesMerge(s, peer)) return;
+  if (member || known.epoch.confVer <= peer.region.epoch.confVer || hasUnappliedMerge(s, peer)) return;
   destroyPeer(s, peer, ['gone.removed-says-pd'], ctx, 'removed');
 }

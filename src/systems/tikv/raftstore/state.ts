@@ -154,7 +154,7 @@ export interface Tombstone {
 export type MemberStep = Extract<Step, { type: 'change-peer' | 'enter-joint' | 'leave-joint' }>;
 
 /** A step of PD's that waits for its moment: tried at every tick. */
-export interface MemberWish {
+export interface PendingConfChange {
   readonly step: MemberStep;
   readonly epoch: RegionEpoch;
   readonly operator: number;
@@ -225,12 +225,12 @@ export class Store {
     }
   >();
   /** Merges asked for and not yet proposed: tried again until they can be. */
-  mergeWishes = new Map<
+  pendingMerges = new Map<
     RegionId,
     { readonly target: Region; readonly operator: number; readonly untilUs: number }
   >();
   /** Changes of peers that PD asked for and that cannot be proposed yet. */
-  memberWishes = new Map<RegionId, MemberWish>();
+  pendingConfChanges = new Map<RegionId, PendingConfChange>();
   /** The newest token of each scope that has written here (R-FENCE). Durable: it belongs with the data. */
   fences = new Map<string, number>();
   /** Stores that an unsafe recovery gave up: their Raft messages are dropped. Durable. */
@@ -355,8 +355,8 @@ export class Store {
     copy.writeQueue = sliceOrSharedEmpty(this.writeQueue);
     for (const [region, message] of this.early) copy.early.set(region, message);
     for (const [id, ask] of this.splitAsks) copy.splitAsks.set(id, ask);
-    for (const [id, wish] of this.mergeWishes) copy.mergeWishes.set(id, wish);
-    for (const [id, wish] of this.memberWishes) copy.memberWishes.set(id, wish);
+    for (const [id, pending] of this.pendingMerges) copy.pendingMerges.set(id, pending);
+    for (const [id, pending] of this.pendingConfChanges) copy.pendingConfChanges.set(id, pending);
     copy.incoming = this.incoming;
     copy.intakeUntilUs = this.intakeUntilUs;
     copy.fences = new Map(this.fences);

@@ -34,7 +34,7 @@ export function onBecomeLeader(s: Store, peer: Peer, ctx: ActorContext): void {
     peer.region.id,
   );
   ctx.sometimes('raft.leader-elected-in-joint-state', isInJointConsensus(peer.region), peer.region.id);
-  peer.rollbackWishes = SHARED_EMPTY_LIST;
+  peer.rollbackVotes = SHARED_EMPTY_LIST;
   const nowUs = ctx.monotonicUs();
   peer.heardUs = new Map(peer.region.peers.map(({ id }) => [id, nowUs]));
   if (peer.unled.length > 0) campaignForParts(s, peer, ctx);

@@ -66,18 +66,18 @@ function lagOf(peer: Peer, target: number): number {
 
 /** Asks the target; called at ticks while there is a wish. */
 export function tryTransfer(s: Store, peer: Peer, ctx: ActorContext): void {
-  const wish = peer.transfer;
-  if (wish === null) return;
-  const target = peerOnStore(peer.region, wish.toStore);
+  const transfer = peer.transfer;
+  if (transfer === null) return;
+  const target = peerOnStore(peer.region, transfer.toStore);
   const nowUs = ctx.monotonicUs();
-  if (!peer.isLeader || target === null || target.id === peer.id || nowUs >= wish.untilUs) {
+  if (!peer.isLeader || target === null || target.id === peer.id || nowUs >= transfer.untilUs) {
     peer.transfer = null;
     return;
   }
   const { raft } = s.options.config;
   if (peer.raft.leadTransferee !== 0) return;
-  if (wish.askedUs !== 0 && nowUs < wish.askedUs + ASK_AGAIN_TICKS * raft.tickUs) return;
-  peer.transfer = { ...wish, askedUs: nowUs, awaitsLocks: false };
+  if (transfer.askedUs !== 0 && nowUs < transfer.askedUs + ASK_AGAIN_TICKS * raft.tickUs) return;
+  peer.transfer = { ...transfer, askedUs: nowUs, awaitsLocks: false };
   const message: PreTransfer = {
     kind: 'raft.pre-transfer',
     bytes: 56,
@@ -86,7 +86,7 @@ export function tryTransfer(s: Store, peer: Peer, ctx: ActorContext): void {
     peer: target.id,
     term: peer.raft.term,
     index: peer.raft.lastIndex,
-    mustApply: wish.awaitsLocks === true ? peer.locksLoggedUntil : 0,
+    mustApply: transfer.awaitsLocks === true ? peer.locksLoggedUntil : 0,
   };
   ctx.send(s.processOf(target.storeId), message);
 }
@@ -127,14 +127,14 @@ export function answerPreTransfer(s: Store, peer: Peer, ctx: ActorContext): void
 /** The last look before raft takes over. */
 export function onPreTransferResponse(s: Store, message: PreTransferResponse, ctx: ActorContext): void {
   const peer = s.peers.get(message.region);
-  const wish = peer?.transfer ?? null;
-  if (peer === undefined || wish === null || !peer.isLeader || message.term !== peer.raft.term) return;
-  const target = peerOnStore(peer.region, wish.toStore);
+  const transfer = peer?.transfer ?? null;
+  if (peer === undefined || transfer === null || !peer.isLeader || message.term !== peer.raft.term) return;
+  const target = peerOnStore(peer.region, transfer.toStore);
   if (target === null || target.id !== message.peer || !staysVoter(target)) return;
   if (!readyToLead(s, peer, message.applied)) return;
   if (s.rules.locksTransfer && peer.memoryLocks !== null) {
     if (peer.appliedIndex >= peer.locksLoggedUntil) proposeLocks(s, peer, 'transfer', ctx);
-    peer.transfer = { ...wish, awaitsLocks: true };
+    peer.transfer = { ...transfer, awaitsLocks: true };
     return;
   }
   peer.transfer = null;

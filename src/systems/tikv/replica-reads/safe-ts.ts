@@ -165,14 +165,14 @@ export class SafeTsResolver {
   }
 
   private scan({ region, raft }: Peer, ctx: ActorContext): LockTracker {
-    const standing: { key: string; lock: Lock }[] = [];
+    const held: { key: string; lock: Lock }[] = [];
     this.s.engine.scanCf('lock', region, (key, bytes) => {
       const lock = decodeLock(bytes);
-      if (changesKey(lock)) standing.push({ key, lock });
+      if (changesKey(lock)) held.push({ key, lock });
       return true;
     });
     const locks = new LockTracker();
-    locks.prepare(ruleOn(this.s.options.rules, 'R-SAFE-TS-LOCKS') ? standing : [], ctx.monotonicUs());
+    locks.prepare(ruleOn(this.s.options.rules, 'R-SAFE-TS-LOCKS') ? held : [], ctx.monotonicUs());
     this.tracked.set(region.id, { term: raft.term, version: region.epoch.version, locks });
     return locks;
   }

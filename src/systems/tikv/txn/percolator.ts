@@ -352,13 +352,13 @@ export class Actions {
   /** A prewrite that is still on its way must find that its transaction is over. */
   private noteRollback(key: string, startTs: Ts): void {
     if (!this.rules.rollbackRecord) return;
-    const at = seekWrite(this.engine, key, startTs);
+    const commit = seekWrite(this.engine, key, startTs);
     // An asynchronous commit may have got this very ts as its commit ts: its record must not be lost.
-    if (at !== null && at.commitTs === startTs && at.write.startTs !== startTs) {
+    if (commit !== null && commit.commitTs === startTs && commit.write.startTs !== startTs) {
       this.put(
         'write',
         versionKey(key, startTs),
-        encodeWrite({ ...at.write, overlappedRollback: true, isRewritten: true }),
+        encodeWrite({ ...commit.write, overlappedRollback: true, isRewritten: true }),
       );
       return;
     }

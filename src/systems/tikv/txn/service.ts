@@ -116,8 +116,8 @@ export class TxnService implements TxnServer, WaiterHost {
       isAnswered: false,
       memory: [],
     });
-    const isHeir = waitsUntilUs !== null && message.kind === 'kv.pessimistic-lock' && message.isFair;
-    if (this.latches.acquire(id, keys, isHeir)) this.begin(id, ctx);
+    const isGrantedOnWake = waitsUntilUs !== null && message.kind === 'kv.pessimistic-lock' && message.isFair;
+    if (this.latches.acquire(id, keys, isGrantedOnWake)) this.begin(id, ctx);
   }
 
   runAgain({ from, message, untilUs }: Waiter, ctx: ActorContext): void {

@@ -16,7 +16,7 @@ const write = (sourceTs: number) =>
 const SLOW = testMessage('raft.batch', 'store-2>store-1', 100, 600);
 
 /** Describes the explanation made from `trace`. `first` overrides fields of its first event card. */
-function told(
+function description(
   trace: string,
   first: Partial<ExplanationCard> = {},
   more: Partial<ForkExplanation> = {},
@@ -25,7 +25,7 @@ function told(
   const cards = parseTestTrace(trace).cards.map((card, i) => (i === 0 ? { ...card, ...first } : card));
   return describeFailureFork(makeTestFork(cards, more), both);
 }
-const textOf = (...given: Parameters<typeof told>) => told(...given).cards[0]?.text;
+const textOf = (...given: Parameters<typeof description>) => description(...given).cards[0]?.text;
 
 test('times are in seconds, and lanes have the names that the stage shows', () => {
   expect(formatSeconds(ms(1250))).toBe('1.250 s');
@@ -61,7 +61,7 @@ describe('a card', () => {
   });
 
   test("says at the rule's step what the process does wrong, and names the process unless the card just did", () => {
-    const lapseOf = (...given: Parameters<typeof told>) => told(...given).cards[0]?.lapse;
+    const lapseOf = (...given: Parameters<typeof description>) => description(...given).cards[0]?.lapse;
     expect(lapseOf(`* 10 ${write(0)}`)).toBe('');
     expect(lapseOf(`! 10 ${write(0)}`)).toMatch(/^It keeps the old timestamps/);
     expect(lapseOf(`! 10 ${write(0)}`, { events: [] })).toMatch(/^Store 1 keeps/);
@@ -104,7 +104,7 @@ describe('a card', () => {
 });
 
 describe('in the sentences', () => {
-  const { names } = told(
+  const { names } = description(
     '',
     {},
     { origin: testViolation(0, 'checkpoint-soundness.lacks', 'cf', ts(50), 'b', ts(40)) },
@@ -142,7 +142,7 @@ test('two needed commands are named, and further ones and all requests are folde
     kill(4),
     kill(5),
   ];
-  const { named, folded } = told(
+  const { named, folded } = description(
     '',
     {},
     { needs: { all: [], commands: [0, 2, 3, 4], isProved: true } },
@@ -156,7 +156,8 @@ test('two needed commands are named, and further ones and all requests are folde
 });
 
 describe('after the first violation comes the total', () => {
-  const later = (more: Partial<BrokenRuleResult>) => told('', {}, {}, makeTestBrokenRuleResult(more)).later;
+  const later = (more: Partial<BrokenRuleResult>) =>
+    description('', {}, {}, makeTestBrokenRuleResult(more)).later;
   const ROWS = { form: 'rows', claim: 'at-rest', differing: 3, rows: [], holds: false } as const;
 
   test('of wrong rows or of a wrong sum, or else a later violation of another kind', () => {
@@ -164,7 +165,7 @@ describe('after the first violation comes the total', () => {
     const sum = (label: 'sum' | 'copiedSum') =>
       valueEqualityEvidence({ label: 'upstreamSum', at: 0, value: 100 }, { label, at: 0, value: 90 });
     expect(later({ receipt: sum('copiedSum') })).toContain('add up to 90 downstream, not 100');
-    expect(later({ damage: testViolation(1500, 'linearizability.swapped', 'a') })).toContain(
+    expect(later({ violation: testViolation(1500, 'linearizability.swapped', 'a') })).toContain(
       'A swap of key a',
     );
     expect([later({}), later({ receipt: sum('sum') }), later({ receipt: { ...ROWS, holds: true } })]).toEqual(

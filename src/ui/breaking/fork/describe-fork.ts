@@ -60,13 +60,13 @@ export function describeFailureFork(fork: ForkExplanation, both: BrokenRuleResul
     return { ...card, lane, text, lapse: card.isStep ? sentence(subject + lapse) : '' };
   };
   const cards = fork.cards.map(tellCard);
-  const tellHarm = ({ says }: TimedViolation) =>
+  const describeViolation = ({ says }: TimedViolation) =>
     sentence(matchViolation(forkStrings().harms, says)?.(names) ?? quotes.tell(says));
-  const later = laterIn(both, fork.origin, tellHarm);
+  const later = laterIn(both, fork.origin, describeViolation);
   return {
     cards,
     needs: needsOf(fork, both.scenario, quotes),
-    origin: tellHarm(fork.origin),
+    origin: describeViolation(fork.origin),
     later,
     instead: fork.instead.map(tellCard),
     keys: [...quotes.letters].map(([key, letter]) => forkStrings().fullKey(letter, quotes.spelt(key))),
@@ -94,21 +94,21 @@ const isRequest = (command: ScenarioCommand): boolean =>
 function needsOf({ needs }: ForkExplanation, { commands, cluster }: ScenarioDoc, quotes: KeyValueFormatter) {
   const all = needs.commands.flatMap((place) => commands[place] ?? []);
   const first = all.filter((command) => !isRequest(command)).slice(0, NAMED_MAX);
-  const tellCommand = (command: ScenarioCommand) => {
+  const describeOneCommand = (command: ScenarioCommand) => {
     const key = 'key' in command ? command.key : undefined;
     const text = commandLabel(
       key === undefined ? command : Object.assign({}, command, { key: quotes.name(key) }),
       commands,
     );
     // A request is shown as it was typed, so a key that looks like a server's id is not renamed.
-    const told = isRequest(command)
+    const description = isRequest(command)
       ? text
       : rewriteOutsideQuotes(text, (own) => withZoneNames(named(own), cluster));
-    return forkStrings().commandAt(told, formatSeconds(command.at));
+    return forkStrings().commandAt(description, formatSeconds(command.at));
   };
   return {
-    named: first.map(tellCommand),
-    folded: all.filter((each) => !first.includes(each)).map(tellCommand),
+    named: first.map(describeOneCommand),
+    folded: all.filter((each) => !first.includes(each)).map(describeOneCommand),
   };
 }
 
@@ -120,7 +120,7 @@ function eventsOn(
   // The trace records a lost disk as a crash.
   const losesDisk = (process: string) =>
     commands.some((each) => each.do === 'loseDisk' && each.at === at && process === `store-${each.store}`);
-  const told = events
+  const description = events
     .map((event) =>
       event.kind === 'process.crashed' && losesDisk(event.process)
         ? forkStrings().losesDisk(event.process)
@@ -130,7 +130,7 @@ function eventsOn(
           ),
     )
     .join(forkStrings().and);
-  return healedAt === null ? told : forkStrings().until(told, formatSeconds(healedAt));
+  return healedAt === null ? description : forkStrings().until(description, formatSeconds(healedAt));
 }
 
 function notesOn(card: ExplanationCard, { cards, arrows }: ForkExplanation): string[] {
@@ -159,11 +159,12 @@ function notesOn(card: ExplanationCard, { cards, arrows }: ForkExplanation): str
  * two instances is mentioned, since it may have made the loss permanent.
  */
 function laterIn(
-  { damage, receipt, receiptAt, crashes }: BrokenRuleResult,
+  { violation, receipt, receiptAt, crashes }: BrokenRuleResult,
   origin: TimedViolation,
-  tellHarm: (harm: TimedViolation) => string,
+  describeViolation: (failure: TimedViolation) => string,
 ): string | null {
-  const total = totalOf(receipt) ?? (damage.says[0] === origin.says[0] ? null : tellHarm(damage));
+  const total =
+    totalOf(receipt) ?? (violation.says[0] === origin.says[0] ? null : describeViolation(violation));
   if (total === null) return null;
   const [crash, ...more] = crashes.filter(({ at }) => at > origin.at);
   const then = crash === undefined ? '' : `${sentence(forkStrings().thenCrash(crash.process, more.length))} `;
@@ -174,7 +175,7 @@ function totalOf(receipt: ExpectedVersusFound | null): string | null {
   if (receipt?.holds !== false) return null;
   if (receipt.form === 'value')
     return receipt.found.label === 'copiedSum'
-      ? forkStrings().sumsDiffer(String(receipt.told.value), String(receipt.found.value))
+      ? forkStrings().sumsDiffer(String(receipt.promised.value), String(receipt.found.value))
       : null;
   return forkStrings().keysDiffer(receipt.differing);
 }

@@ -103,8 +103,8 @@ export function FailureForkView({ fork, both, onOpen }: ForkProps) {
           ))}
         </ol>
       </div>
-      {layout === 'race' && race !== null && <RaceHistoryDiagram told={race} {...{ shown, scale }} />}
-      <Endings {...{ fork, both, told, without, pair, onOpen }} />
+      {layout === 'race' && race !== null && <RaceHistoryDiagram history={race} {...{ shown, scale }} />}
+      <Endings {...{ fork, both, description: told, without, pair, onOpen }} />
       <div className="fork-notes">
         <Needs {...needs} isProved={fork.needs.isProved} />
         <p>{[...keys, layout === 'race' ? forkStrings().stretched : ''].join(' ')}</p>
@@ -141,10 +141,12 @@ function StepButtons({ shown, count, move }: { shown: number; count: number; mov
   );
 }
 
-type Told = ReturnType<typeof describeFailureFork>;
+type ForkDescription = ReturnType<typeof describeFailureFork>;
 
-function Endings(props: ForkProps & { told: Told; without: string; pair: readonly string[] | null }) {
-  const { fork, both, told, without, pair, onOpen } = props;
+function Endings(
+  props: ForkProps & { description: ForkDescription; without: string; pair: readonly string[] | null },
+) {
+  const { fork, both, description, without, pair, onOpen } = props;
   const { rule, searched } = both;
   const { tried, untried, together = [] } = searched;
   const { open, withRule, withRuleAlways, noStep, endings } = forkStrings();
@@ -166,7 +168,7 @@ function Endings(props: ForkProps & { told: Told; without: string; pair: readonl
           </h2>
           <p className="fork-rule">{firstSentence(translateRule(rule))}</p>
           <p>
-            <span className="fork-instead">{told.instead.map(({ text }) => `${text} `)}</span>
+            <span className="fork-instead">{description.instead.map(({ text }) => `${text} `)}</span>
             <strong>{endings[fork.ending]}</strong>
             {step < 0 && fork.ending !== 'harmed' && ` ${noStep}`}
           </p>
@@ -185,15 +187,15 @@ function Endings(props: ForkProps & { told: Told; without: string; pair: readonl
           )}
         </small>{' '}
         <span>
-          <Marked text={told.origin} pair={pair} />
+          <Marked text={description.origin} pair={pair} />
         </span>{' '}
-        {told.later !== null && <span>{told.later}</span>}
+        {description.later !== null && <span>{description.later}</span>}
       </button>
     </div>
   );
 }
 
-function Needs({ named, folded, isProved }: Told['needs'] & { isProved: boolean }) {
+function Needs({ named, folded, isProved }: ForkDescription['needs'] & { isProved: boolean }) {
   const { needs, moreCommands } = forkStrings();
   const lead = needs(named, isProved);
   if (folded.length === 0) return named.length > 0 && <p className="fork-needs">{lead}</p>;

@@ -43,7 +43,7 @@ export class KeyValueFormatter {
   private readonly values: readonly string[];
 
   constructor(
-    { scenario, damage }: Pick<BrokenRuleResult, 'scenario' | 'damage'>,
+    { scenario, violation }: Pick<BrokenRuleResult, 'scenario' | 'violation'>,
     fork: ForkExplanation | null,
   ) {
     const textsOf = (says: readonly unknown[]) => says.flat().filter((each) => typeof each === 'string');
@@ -62,7 +62,7 @@ export class KeyValueFormatter {
     );
     const free = LETTERS.filter((letter) => !this.keys.includes(letter));
     this.letters = new Map([...long].slice(0, free.length).map((key, i) => [key, free[i] ?? key]));
-    this.quoted = [...harmed, ...textsOf(damage.says)];
+    this.quoted = [...harmed, ...textsOf(violation.says)];
     this.values = [...this.quoted, ...events.flatMap(valuesOf)];
   }
 

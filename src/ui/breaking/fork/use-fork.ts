@@ -16,11 +16,11 @@ export function useFailureForkSearch(both: BrokenRuleResult | null): ForkExplana
     if (both === null || found.has(both)) return undefined;
     const work = new AbortController();
     const engine = page.startSpareEngine(work.signal);
-    const { scenario, damage: harm, violations } = both;
+    const { scenario, violation, violations } = both;
     const rule = both.rule?.id ?? null;
     const search = async () => {
       while (!found.has(both)) {
-        const answer = await engine.findFork({ scenario, rule, harm, violations }, BUDGET_MS);
+        const answer = await engine.findFork({ scenario, rule, violation, violations }, BUDGET_MS);
         if (typeof answer !== 'number') found.set(both, answer);
         setState(answer);
       }

@@ -33,7 +33,7 @@ export function storeBarsAt(
   const bars = upstreamStores(frame).map((row): StoreBar => {
     const realId = scenario.cluster.stores[row.id - 1]?.realId ?? null;
     const { replicas = 0, leaders = 0 } = counts.stores.find(({ id }) => id === row.id) ?? {};
-    const is = standingOf(row, realId);
+    const is = statusOf(row, realId);
     return { row, realId, is, began: start[row.id - 1]?.replicas ?? 0, replicas, leaders };
   });
   const zones = zonesWithStores(frame).map((zone) => ({
@@ -50,7 +50,7 @@ export function storeBarsAt(
   return { zones, scale: Math.max(1, most, ...shares.map((share) => Math.min(share, counts.regions))) };
 }
 
-function standingOf({ service }: StoreRow, realId: number | null): StoreBar['is'] {
+function statusOf({ service }: StoreRow, realId: number | null): StoreBar['is'] {
   if (service === 'Up') return realId === null ? 'new' : 'stays';
   return service === 'Offline' ? 'leaving' : 'gone';
 }

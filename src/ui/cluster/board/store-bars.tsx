@@ -45,8 +45,8 @@ export function StoreBars() {
   // As in the drawing of the cluster, the first click selects a store or zone, and a second click opens its menu of actions.
   const choose = (target: EntityRef, { currentTarget }: MouseEvent) => {
     const { left, bottom } = currentTarget.getBoundingClientRect();
-    const at = { bubbles: true, clientX: left + 40, clientY: bottom };
-    if (selection === target) currentTarget.dispatchEvent(new window.MouseEvent('contextmenu', at));
+    const pointer = { bubbles: true, clientX: left + 40, clientY: bottom };
+    if (selection === target) currentTarget.dispatchEvent(new window.MouseEvent('contextmenu', pointer));
     controller.select(target);
   };
   return (

@@ -19,12 +19,12 @@ const timeOf = (us: number) => briefDuration(us).replace(' ', '\u00a0');
 
 /** The picture of the cluster in the Basics lessons: the client's writes, each store's role, disk and log, and the tally towards a majority. */
 export function RaftBasicsSceneView({ lesson }: { lesson: Lesson }) {
-  const moment = useSceneInput(lesson);
-  if (moment === null) return null;
+  const input = useSceneInput(lesson);
+  if (input === null) return null;
   const words = say.course.scene;
   const { showsElection = false, showsTimers = false } = lesson.panes;
-  const scene = buildRaftBasicsScene(moment, showsElection);
-  const { now, stores, puts, talk, staleRead } = scene;
+  const scene = buildRaftBasicsScene(input, showsElection);
+  const { now, stores, puts, exchange, staleRead } = scene;
   const newest = puts.at(-1);
   const committed = puts.findLastIndex(({ isCommitted }) => isCommitted);
   return (
@@ -43,7 +43,7 @@ export function RaftBasicsSceneView({ lesson }: { lesson: Lesson }) {
       {stores.map((store, row) => (
         <Store key={store.id} {...{ scene, store, row }} panes={lesson.panes} />
       ))}
-      {talk !== null && <MessageArrows talk={talk} rows={stores.map(({ id }) => id)} />}
+      {exchange !== null && <MessageArrows exchange={exchange} rows={stores.map(({ id }) => id)} />}
       {committed >= 0 && (
         <p className="write-commit" style={positionStyle({ slot: committed })}>
           <span>{say.causes.log.committed}</span>
@@ -88,7 +88,7 @@ interface StoreProps {
   readonly panes: PaneOptions;
 }
 
-function Store({ scene: { puts, talk, count, staleRead }, store, row, panes }: StoreProps) {
+function Store({ scene: { puts, exchange, count, staleRead }, store, row, panes }: StoreProps) {
   const { showsElection, showsTimers } = panes;
   const words = say.course.scene;
   const { id, role, term, isStalled, timer } = store;
@@ -118,7 +118,7 @@ function Store({ scene: { puts, talk, count, staleRead }, store, row, panes }: S
       {puts.map((put, slot) => (
         <Entry key={slot} {...{ put, slot, row }} />
       ))}
-      {talk !== null && <SpeechBubble talk={talk} store={id} />}
+      {exchange !== null && <SpeechBubble exchange={exchange} store={id} />}
       {puts.length > 0 && staleRead === null && (
         <p className="write-saved" data-saved={savedUs !== null || undefined}>
           <VoteDots dots={count.dots.slice(row, row + 1)} />

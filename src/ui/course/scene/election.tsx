@@ -27,10 +27,10 @@ export function ElectionTimerDial({ share, overdue }: ElectionTimer) {
 
 /** The speech bubble in a store's row: the message that the store sends, or its answer to a vote request. */
 export function SpeechBubble({
-  talk: { speaker, says, answers },
+  exchange: { speaker, says, answers },
   store,
 }: {
-  talk: MessageExchange;
+  exchange: MessageExchange;
   store: StoreId;
 }) {
   const words = say.course.scene;
@@ -54,10 +54,10 @@ export function SpeechBubble({
 
 /** Arrows for the messages between stores. Requests are drawn left of the speech bubbles, and replies right of them. */
 export function MessageArrows({
-  talk: { speaker, messages },
+  exchange: { speaker, messages },
   rows,
 }: {
-  talk: MessageExchange;
+  exchange: MessageExchange;
   rows: readonly StoreId[];
 }) {
   return messages.map(({ from, to, share, isLost }) => {

@@ -38,7 +38,7 @@ export interface RaftBasicsScene {
   readonly stores: readonly SceneStore[];
   /** The newest writes, as many as the scene has room for. */
   readonly puts: readonly WriteProgress[];
-  readonly talk: MessageExchange | null;
+  readonly exchange: MessageExchange | null;
   readonly count: MajorityTally;
   /** The value that a later read returned instead of the newest write, once that write was acknowledged; else null. */
   readonly staleRead: KeyWrite | null;
@@ -60,16 +60,16 @@ export function buildRaftBasicsScene(
   const ids = frame.stores.map(({ id }) => id);
   const puts = writeProgressAt(records, commands, ids, now).slice(showsElection ? -2 : -3);
   const stores = frame.stores.map((store) => storeIn(frame, store));
-  const talk = showsElection ? messageExchangeAt(frame, puts, now) : null;
+  const exchange = showsElection ? messageExchangeAt(frame, puts, now) : null;
   const newest = puts.at(-1);
   const disks = ids.map((_, row) => (typeof newest?.copies[row]?.savedUs === 'number' ? 'yes' : 'none'));
-  const isSettled = showsElection && !disks.includes('none') && typeof talk?.says !== 'object';
+  const isSettled = showsElection && !disks.includes('none') && typeof exchange?.says !== 'object';
   const count =
-    votesIn(talk, ids) ??
+    votesIn(exchange, ids) ??
     (isSettled
       ? { of: 'running', dots: stores.map(({ role }) => (role === 'down' ? 'none' : 'yes')) }
       : { of: 'disks', dots: disks });
-  return { now, stores, puts, talk, count, staleRead: staleReadOf(newest, records) };
+  return { now, stores, puts, exchange, count, staleRead: staleReadOf(newest, records) };
 }
 
 function storeIn({ peers, timers, faults }: Frame, { id, process, health }: StoreRow): SceneStore {
@@ -91,13 +91,13 @@ function storeIn({ peers, timers, faults }: Frame, { id, process, health }: Stor
 }
 
 /** Returns the tally of an election, or null without one. A vote counts once it reaches the candidate; a refusal counts at once. */
-function votesIn(talk: MessageExchange | null, stores: readonly StoreId[]): MajorityTally | null {
-  if (talk?.says !== 'vote') return null;
+function votesIn(exchange: MessageExchange | null, stores: readonly StoreId[]): MajorityTally | null {
+  if (exchange?.says !== 'vote') return null;
   const dots = stores.map((store): VoteDot => {
-    const answer = talk.answers.find((each) => each.store === store);
+    const answer = exchange.answers.find((each) => each.store === store);
     if (answer === undefined) return 'none';
     if (answer.refusal !== null) return 'no';
-    const isBack = talk.messages.some(({ from, share }) => from === store && share === 1);
+    const isBack = exchange.messages.some(({ from, share }) => from === store && share === 1);
     return answer.isCounted || isBack ? 'yes' : 'none';
   });
   return { of: 'votes', dots };
@@ -105,10 +105,10 @@ function votesIn(talk: MessageExchange | null, stores: readonly StoreId[]): Majo
 
 function staleReadOf(put: WriteProgress | undefined, records: readonly TraceRecord[]): KeyWrite | null {
   if (put === undefined || put.answeredUs === null) return null;
-  const toldAt = put.at + put.answeredUs;
+  const answeredAt = put.at + put.answeredUs;
   for (const { at, event } of records)
     if (event.kind === 'client.acked' && event.op === 'get' && event.key === put.key)
-      if (at - event.latencyUs > toldAt && event.value !== put.value)
+      if (at - event.latencyUs > answeredAt && event.value !== put.value)
         return { key: event.key, value: event.value };
   return null;
 }

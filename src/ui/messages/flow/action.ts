@@ -49,11 +49,11 @@ export function describeLastAction(
     readonly isDurable: boolean;
   },
 ): DescribedAction | null {
-  const told = describeCommandEpisode(episode, experiment, moment);
+  const description = describeCommandEpisode(episode, experiment, moment);
   const write = followUserWrite(moment.ownWrite, episode, moment.frame, moment.now, moment.isDurable);
   // After a later action, the narration keeps showing the steps of the user's earlier write. The sequence diagram must show the later
   // action instead.
-  const all = write?.stepsFrom === episode.lastAt ? write.steps : told.steps;
+  const all = write?.stepsFrom === episode.lastAt ? write.steps : description.steps;
   const command = episode.commands.at(-1);
   if (command === undefined || all.length === 0 || isBeyondRule(command)) return null;
   const found = all.flatMap((step) => (step.at === null ? [] : { ...step, at: step.at }));
@@ -64,7 +64,7 @@ export function describeLastAction(
     endedAt: test.failedAt ?? test.attempts.at(-1)?.answeredAt ?? null,
   };
   return {
-    title: stripMarkup(told.lastOpening).replace(/[.。]$/, ''),
+    title: stripMarkup(description.lastOpening).replace(/[.。]$/, ''),
     steps: [...found, ...all.filter(({ at }) => at === null)],
     spec: { action: command, from: command.at, steps, ...(testWrite && { testWrite }) },
     isFinished: found.length === all.length,

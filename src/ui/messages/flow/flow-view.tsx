@@ -46,13 +46,13 @@ export function MessageFlowView({ action, flow, isBehind, children }: Props) {
     at: state.shownAt,
     newest: state.shownNewest,
   }));
-  const told = useMemo(() => buildFlowDiagram(action, flow), [action, flow]);
+  const diagram = useMemo(() => buildFlowDiagram(action, flow), [action, flow]);
   const layout = useMemo(
-    () => layoutFlow(told, size, (family) => messageFamilyColour(family, coloursFor(theme))),
-    [told, size, theme],
+    () => layoutFlow(diagram, size, (family) => messageFamilyColour(family, coloursFor(theme))),
+    [diagram, size, theme],
   );
   const [playhead, reached] = [layout.edgeAt(at), layout.edgeAt(Math.max(at, newest))];
-  useRoom(pane, minFlowHeight(told.lanes.length), size.h);
+  useRoom(pane, minFlowHeight(diagram.lanes.length), size.h);
   usePlayheadInView(pane, playhead < layout.w ? playhead : null);
   const drawn = flow.arrows.reduce((sum, arrow) => sum + arrow.count, 0);
   return (
@@ -67,7 +67,7 @@ export function MessageFlowView({ action, flow, isBehind, children }: Props) {
         <span className="min-w-0 flex-1 truncate text-xs text-ink-2 @max-[640px]:invisible">
           {messageStrings().flow.count(drawn, formatCount(flow.sent))}
         </span>
-        <Exports told={told} figure={figure} />
+        <Exports diagram={diagram} figure={figure} />
       </header>
       <div
         ref={pane}
@@ -89,7 +89,7 @@ export function MessageFlowView({ action, flow, isBehind, children }: Props) {
           {playhead < layout.w && (
             <div className="flow-ahead" data-not-pictured="" style={{ left: playhead }} />
           )}
-          <Arrows told={told} layout={layout} edge={reached} />
+          <Arrows diagram={diagram} layout={layout} edge={reached} />
         </div>
       </div>
     </section>
@@ -97,12 +97,20 @@ export function MessageFlowView({ action, flow, isBehind, children }: Props) {
 }
 
 /** A button over each column of arrows. Hovering shows the card of the column's first message, and a click seeks to the column's time. */
-function Arrows({ told, layout, edge }: { told: FlowDiagram; layout: FlowDiagramLayout; edge: number }) {
+function Arrows({
+  diagram,
+  layout,
+  edge,
+}: {
+  diagram: FlowDiagram;
+  layout: FlowDiagramLayout;
+  edge: number;
+}) {
   const { controller } = usePage();
   const id = useId();
   const [pointed, point] = useState<number | null>(null);
   const names = (lanes: readonly number[]) =>
-    [...new Set(lanes)].map((lane) => told.lanes[lane]?.name).join(', ');
+    [...new Set(lanes)].map((lane) => diagram.lanes[lane]?.name).join(', ');
   return layout.placed.map((placed, i) => {
     const { column, x } = placed;
     if (column.is !== 'arrows' || x >= edge) return null;
@@ -146,12 +154,12 @@ function Arrows({ told, layout, edge }: { told: FlowDiagram; layout: FlowDiagram
   });
 }
 
-function Exports({ told, figure }: { told: FlowDiagram; figure: RefObject<HTMLElement | null> }) {
+function Exports({ diagram, figure }: { diagram: FlowDiagram; figure: RefObject<HTMLElement | null> }) {
   const { controller, store } = usePage();
   const said = messageStrings().flow;
   const copy = async () => {
-    const isCopied = await copyText(flowToMermaid(told));
-    if (!isCopied) saveFile('raftide-flow.mmd', flowToMermaid(told), 'text/plain');
+    const isCopied = await copyText(flowToMermaid(diagram));
+    if (!isCopied) saveFile('raftide-flow.mmd', flowToMermaid(diagram), 'text/plain');
     controller.toast('info', isCopied ? said.copied : said.notCopied);
   };
   const save = async (pane: HTMLElement) => {
@@ -159,7 +167,7 @@ function Exports({ told, figure }: { told: FlowDiagram; figure: RefObject<HTMLEl
     try {
       saveFile(
         'raftide-flow.svg',
-        await exportImage(pane, 'svg', { ...source, words: `${told.title} · ${source.words}` }),
+        await exportImage(pane, 'svg', { ...source, words: `${diagram.title} · ${source.words}` }),
       );
     } catch (error) {
       controller.toast('problem', say.sharing.failed(error instanceof Error ? error.message : String(error)));

@@ -40,12 +40,12 @@ const labelAt = (words: string, x: number, y: number): PlacedLabel => ({
  * several heads, so no two arrows cross.
  */
 export function layoutFlow(
-  told: FlowDiagram,
+  diagram: FlowDiagram,
   room: Size,
   colourOf: (family: MessageFamily) => string,
 ): FlowDiagramLayout {
-  const { placed, width } = placeColumns(told, room.w);
-  const gaps = Math.max(1, told.lanes.length - 1);
+  const { placed, width } = placeColumns(diagram, room.w);
+  const gaps = Math.max(1, diagram.lanes.length - 1);
   const pitch = clamp((room.h - HEAD_PX - 2 * MARGIN_PX) / gaps, PITCH_PX.least, PITCH_PX.most);
   const yOf = (lane: number) => HEAD_PX + MARGIN_PX + lane * pitch;
   const height = yOf(gaps) + MARGIN_PX;
@@ -70,7 +70,7 @@ export function layoutFlow(
           from: endOf(x, from, to),
           to: endOf(x, to, from),
           text: i === 0 ? labelIn(gap, column.words, x + INSET_PX.label) : null,
-          look: message.fate,
+          look: message.outcome,
           colour: colourOf(message.family),
         }))
       : [],
@@ -82,7 +82,7 @@ export function layoutFlow(
       .map((line, i) => labelIn(i, line, x + (w - labelWidth(line)) / 2));
     return { box: rect(x, HEAD_PX + 1, w, height - HEAD_PX - 2), look: 'wait', texts };
   });
-  const lanes = told.lanes.map(({ name }, i) => ({
+  const lanes = diagram.lanes.map(({ name }, i) => ({
     name,
     box: rect(0, yOf(i - 0.5), width, pitch),
     hasLine: true,

@@ -6,8 +6,8 @@ test('messages keep their fates and counts, steps and waits are notes, and what 
   const flow = testDiagram(
     makeRoleColumn(-1, 0, 'leads'),
     makeArrowColumn(0, 0, 1, 'MsgVote'),
-    makeArrowColumn(1, 0, 2, 'MsgVote', { fate: 'lost', count: 4 }),
-    makeArrowColumn(2, 1, 0, 'yes', { fate: 'waits' }),
+    makeArrowColumn(1, 0, 2, 'MsgVote', { outcome: 'lost', count: 4 }),
+    makeArrowColumn(2, 1, 0, 'yes', { outcome: 'waits' }),
     { is: 'wait', at: 3, timer: '', lines: ['1 s', 'Raft tick'] },
     makeStepColumn(3, 1, 'elected'),
     makeStepColumn(4, null, 'caught up'),

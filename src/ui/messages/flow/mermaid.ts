@@ -20,8 +20,8 @@ export function flowToMermaid({ title, lanes, columns }: FlowDiagram): string {
     if (column.is === 'wait') return [`Note over ${everyLane}: ${escaped(column.lines.join(', '))}`];
     if (column.is === 'step')
       return [`Note over ${ids[column.lane ?? -1] ?? everyLane}: ${column.number}. ${escaped(column.words)}`];
-    return column.arrows.map(({ from, to, message: { content, count, fate } }) => {
-      const arrow = { arrives: '->>', lost: '--x', waits: '-->' }[fate];
+    return column.arrows.map(({ from, to, message: { content, count, outcome } }) => {
+      const arrow = { arrives: '->>', lost: '--x', waits: '-->' }[outcome];
       const words = [
         messageContentLabel(content),
         count > 1 && `×${count}`,

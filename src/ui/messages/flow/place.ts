@@ -28,21 +28,21 @@ interface Placement {
  * Places the columns from left to right, as far apart as `width` and `AIR_PX` allow. The returned width is larger if the labels need more
  * room. Waits lose the names of their timers if that brings the last arrow into view.
  */
-export function placeColumns(told: FlowDiagram, width: number): Placement {
-  const whole = placeWithAir(told, width);
+export function placeColumns(diagram: FlowDiagram, width: number): Placement {
+  const whole = placeWithAir(diagram, width);
   if (whole.width <= width) return whole;
-  const columns = told.columns.map((column) =>
+  const columns = diagram.columns.map((column) =>
     column.is === 'wait' ? { ...column, lines: column.lines.slice(0, 1) } : column,
   );
-  const short = placeWithAir({ ...told, columns }, width);
+  const short = placeWithAir({ ...diagram, columns }, width);
   const isCut = ({ placed }: Placement) =>
     placed.some(({ column, x }) => column.is === 'arrows' && x > width);
   return isCut(short) ? whole : short;
 }
 
-function placeWithAir(told: FlowDiagram, width: number): Placement {
+function placeWithAir(diagram: FlowDiagram, width: number): Placement {
   for (let air = AIR_PX; ; air--) {
-    const row = new Row(told, air);
+    const row = new Row(diagram, air);
     if (row.right <= width || air === 0)
       return { placed: row.placed, width: Math.max(width, Math.ceil(row.right)) };
   }
@@ -66,10 +66,10 @@ class Row {
   private readonly gapFree = new Map<number, number>();
 
   constructor(
-    private readonly told: FlowDiagram,
+    private readonly diagram: FlowDiagram,
     private readonly air: number,
   ) {
-    for (const [i, column] of told.columns.entries())
+    for (const [i, column] of diagram.columns.entries())
       this.placed.push({ column, w: 0, gap: 0, ...this.place(column, i) });
   }
 
@@ -111,7 +111,7 @@ class Row {
    */
   private placeRole({ at, lane, words }: FlowColumn & { is: 'role' }): number {
     const step = this.placed.findLast(({ column }) => column.is === 'step' && column.at === at);
-    const start = at < this.told.from ? LANE_NAMES_WIDTH_PX : (step?.x ?? this.x + 4);
+    const start = at < this.diagram.from ? LANE_NAMES_WIDTH_PX : (step?.x ?? this.x + 4);
     const x = Math.max(start, this.laneFree.get(lane) ?? 0);
     this.laneFree.set(lane, words === '' ? x : x + INSET_PX.bar + labelWidth(words) + DOT_PX + 4);
     this.x = Math.max(this.x, x);
@@ -123,7 +123,7 @@ class Row {
    * Ties go to the gap nearest to the receiver.
    */
   private quietest(gaps: readonly number[], i: number, receiver: number): number {
-    const next = this.told.columns
+    const next = this.diagram.columns
       .slice(i + 1)
       .filter(({ is }) => is === 'arrows')
       .slice(0, 3)

@@ -12,7 +12,7 @@ export function makeTestMessage(
   return {
     ...{ at, dueAt: at + 100, timer: '', seq: at, from: `store-${from}`, to: `store-${to}` },
     ...{
-      fate: 'arrives',
+      outcome: 'arrives',
       family: 'raft',
       content: { what, of: [], name: what.startsWith('Msg') ? what : '', facts: [] },
       count: 1,

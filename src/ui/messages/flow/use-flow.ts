@@ -62,9 +62,9 @@ export function useLastActionFlow(): FlowState {
   if (episode === null) return { is: 'none', isBehind };
   if (action === null) return experiment === null ? PENDING : { is: 'too-little', isBehind };
   if (answer?.action.spec.from !== action.spec.from) return PENDING;
-  const told = isDue || experiment === null ? answer.action : action;
-  return isFlowWorthDrawing(told, answer.flow)
-    ? { is: 'drawn', action: told, flow: answer.flow, isBehind }
+  const narrated = isDue || experiment === null ? answer.action : action;
+  return isFlowWorthDrawing(narrated, answer.flow)
+    ? { is: 'drawn', action: narrated, flow: answer.flow, isBehind }
     : { is: 'too-little', isBehind };
 }
 

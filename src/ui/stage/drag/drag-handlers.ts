@@ -26,19 +26,19 @@ export function dragHandlers(
     const { frame } = store.getState();
     return frame === null ? [] : dropTargetsFor(frame, ref);
   };
-  const begin = (ref: EntityRef | null, at: Point): DragState | null => {
-    if (ref === null) return { what: 'stroke', from: at, at };
+  const begin = (ref: EntityRef | null, point: Point): DragState | null => {
+    if (ref === null) return { what: 'stroke', from: point, point };
     if (ref.startsWith('az:')) return { what: 'zone', zone: ref.slice('az:'.length), pulled: 0 };
-    return drops(ref).length > 0 ? { what: 'replica', ref, at, over: null } : null;
+    return drops(ref).length > 0 ? { what: 'replica', ref, point, over: null } : null;
   };
-  const move = (grab: DragState, at: Point, from: Point): DragState => {
+  const move = (grab: DragState, point: Point, from: Point): DragState => {
     switch (grab.what) {
       case 'replica':
-        return { ...grab, at, over: storeAtPoint(layout, at) };
+        return { ...grab, point, over: storeAtPoint(layout, point) };
       case 'stroke':
-        return { ...grab, at };
+        return { ...grab, point };
       case 'zone':
-        return { ...grab, pulled: at.y - from.y };
+        return { ...grab, pulled: point.y - from.y };
     }
   };
   const carryOut = (offers: readonly OfferedOneClickAction[]) => {
@@ -59,7 +59,7 @@ export function dragHandlers(
         return;
       }
       case 'stroke': {
-        const link = linkBetweenZones(zonesAtDragEnds(layout, grab.from, grab.at));
+        const link = linkBetweenZones(zonesAtDragEnds(layout, grab.from, grab.point));
         if (link !== null) carryOut(offeredCutLinkActions(frame, link));
         return;
       }
@@ -75,7 +75,7 @@ export function dragHandlers(
     if (event.code !== 'KeyP' || ref === null || !isInDetailMode(store.getState())) return false;
     const first = drops(ref)[0];
     if (first === undefined) return false;
-    hold({ what: 'replica', ref, at: null, over: first.store });
+    hold({ what: 'replica', ref, point: null, over: first.store });
     return true;
   };
   const carry = (grab: DragState, event: KeyboardEvent, cancel: () => void): boolean => {
@@ -84,8 +84,8 @@ export function dragHandlers(
     else if (event.key === 'Enter' || event.key === ' ') letGo(grab);
     else if (grab.what === 'replica' && by !== undefined) {
       const stores = drops(grab.ref).map((drop) => drop.store);
-      const at = grab.over === null ? -1 : stores.indexOf(grab.over);
-      hold({ ...grab, over: stores[(at + by + stores.length) % stores.length] ?? null });
+      const index = grab.over === null ? -1 : stores.indexOf(grab.over);
+      hold({ ...grab, over: stores[(index + by + stores.length) % stores.length] ?? null });
     }
     // During a drag every key except Tab is consumed.
     return event.key !== 'Tab';

@@ -54,16 +54,16 @@ function Replica({ grab, frame, layout }: Of<'replica'>) {
             className={`absolute flex items-center justify-center rounded-[9px] border-2 ${
               possible ? outlineOf(isOver) : 'border-dashed border-line bg-paper/60'
             }`}
-            style={at(box)}
+            style={positionOf(box)}
           >
             {(isOver || !possible) && <Words text={wordsOf(drop)} />}
           </div>
         );
       })}
-      {grab.at !== null && (
+      {grab.point !== null && (
         <div
           className="absolute rounded-md bg-ink px-[8px] py-[3px] text-2xs font-semibold whitespace-nowrap text-on-ink shadow-float"
-          style={{ left: grab.at.x + 12, top: grab.at.y + 12 }}
+          style={{ left: grab.point.x + 12, top: grab.point.y + 12 }}
         >
           {say.tide.region(region)}
         </div>
@@ -81,15 +81,15 @@ function wordsOf(drop: DropTarget): string {
 }
 
 function Stroke({ grab, frame, layout }: Of<'stroke'>) {
-  const ends = zonesAtDragEnds(layout, grab.from, grab.at);
+  const ends = zonesAtDragEnds(layout, grab.from, grab.point);
   return (
     <>
       <svg aria-hidden="true" className="absolute inset-0 size-full">
         <line
           x1={grab.from.x}
           y1={grab.from.y}
-          x2={grab.at.x}
-          y2={grab.at.y}
+          x2={grab.point.x}
+          y2={grab.point.y}
           stroke="var(--accent)"
           strokeWidth="2"
           strokeDasharray="6 4"
@@ -107,7 +107,7 @@ function Stroke({ grab, frame, layout }: Of<'stroke'>) {
           />
         ))}
       </svg>
-      <output className="absolute" style={{ left: grab.at.x + 12, top: grab.at.y + 12 }}>
+      <output className="absolute" style={{ left: grab.point.x + 12, top: grab.point.y + 12 }}>
         <CutWords frame={frame} link={linkBetweenZones(ends)} />
       </output>
     </>
@@ -135,7 +135,7 @@ function Zone({ grab, frame, layout }: Of<'zone'>) {
   return (
     <output
       className={`absolute flex items-center justify-center rounded-[11px] border-2 ${outlineOf(possible)}`}
-      style={at(zone.box)}
+      style={positionOf(zone.box)}
     >
       <Words text={offer === undefined ? say.drag.zoneHint(name) : offerWords(offer)} />
     </output>
@@ -150,7 +150,7 @@ function Words({ text }: { text: string }) {
   );
 }
 
-function at(box: Rect) {
+function positionOf(box: Rect) {
   return { left: box.x, top: box.y, width: box.w, height: box.h };
 }
 

@@ -12,15 +12,15 @@ import type { ZoneBand, StageLayout } from '../layout.ts';
  *                                                         └──Escape, pointer lost──▶ nothing
  */
 export type DragState =
-  /** A replica that is being dragged to another store; `at` is null when it is moved with the keyboard. */
+  /** A replica that is being dragged to another store; `point` is null when it is moved with the keyboard. */
   | {
       readonly what: 'replica';
       readonly ref: EntityRef;
-      readonly at: Point | null;
+      readonly point: Point | null;
       readonly over: StoreId | null;
     }
   /** A line that the user draws from one zone to another, to cut the network link between them. */
-  | { readonly what: 'stroke'; readonly from: Point; readonly at: Point }
+  | { readonly what: 'stroke'; readonly from: Point; readonly point: Point }
   /** A zone's name being dragged: down to stop the zone, or up to restart it. */
   | { readonly what: 'zone'; readonly zone: ZoneId; readonly pulled: number };
 

@@ -15,7 +15,7 @@ import { dragHandlers } from './drag-handlers.ts';
 const DRAG_MIN_PX = 5;
 
 interface Press {
-  readonly at: Point;
+  readonly point: Point;
   readonly ref: EntityRef | null;
   readonly pointer: number;
 }
@@ -52,17 +52,21 @@ export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | nu
       // Dragging from a zone's background draws a line that cuts a link, but not by touch: a touch there scrolls the page.
       const isStroke = target.matches('.stage-band') && pointerType !== 'touch';
       if (isStroke || target.closest('.stage-cell, .stage-zone') !== null)
-        press.current = { at: pointOf(event), ref: entityRefOfEvent(event), pointer: event.pointerId };
+        press.current = { point: pointOf(event), ref: entityRefOfEvent(event), pointer: event.pointerId };
     },
     pointermove: (event) => {
       const held = press.current;
       if (held === null || event.pointerId !== held.pointer || event.buttons === 0) return;
-      const at = pointOf(event);
-      if (dragged.current === null && Math.hypot(at.x - held.at.x, at.y - held.at.y) < DRAG_MIN_PX) return;
-      const begun = dragged.current ?? begin(held.ref, held.at);
+      const point = pointOf(event);
+      if (
+        dragged.current === null &&
+        Math.hypot(point.x - held.point.x, point.y - held.point.y) < DRAG_MIN_PX
+      )
+        return;
+      const begun = dragged.current ?? begin(held.ref, held.point);
       if (begun === null) return;
       scene.current?.setPointerCapture(held.pointer);
-      dragged.current = move(begun, at, held.at);
+      dragged.current = move(begun, point, held.point);
       hold(dragged.current);
     },
     pointerup: () => {

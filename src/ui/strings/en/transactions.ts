@@ -178,7 +178,7 @@ export const transactionStringsEn = {
       rolledBack: (us: number) => `That took ${briefDuration(us)}.`,
       failed: (us: number, error: string) => `It failed after ${briefDuration(us)}: ${error}.`,
     },
-    fate: {
+    outcome: {
       split: (n: number) => `${inMemory(n)} went to the new Region.`,
       transfer: (n: number) => `${inMemory(n)} went through Raft first.`,
       merge: (n: number) => `${inMemory(n)} went through Raft before the merge.`,

@@ -46,9 +46,9 @@ export class QueueSink extends ServerSink {
   protected write(context: CaptureContext): void {
     if (this.rows.length === 0 || this.failure !== null) return;
     const { sinkBatchEntries } = context.env.config.ticdc;
-    this.underWay = this.rows.slice(0, sinkBatchEntries);
+    this.inFlightRows = this.rows.slice(0, sinkBatchEntries);
     this.rows = this.rows.slice(sinkBatchEntries);
-    const batches = this.messagesOf(this.underWay, context.ctx.wallMs());
+    const batches = this.messagesOf(this.inFlightRows, context.ctx.wallMs());
     let bytes = REQUEST_BYTES;
     for (const { records } of batches)
       for (const record of records) {
@@ -82,7 +82,7 @@ export class QueueSink extends ServerSink {
       return;
     }
     this.target = { ...this.target, partitions };
-    this.takeBack();
+    this.requeue();
   }
 
   /** A real sink checks the topic's settings when it is rebuilt. Here, the first write after a rebuild models that check. */

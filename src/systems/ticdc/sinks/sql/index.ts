@@ -44,7 +44,7 @@ interface OpenTxn extends RowTxn {
 /** A database connection, which runs one downstream transaction at a time. */
 interface Lane {
   queue: readonly RowTxn[];
-  underWay: readonly RowTxn[];
+  inFlightTxns: readonly RowTxn[];
   request: ServerRequest;
 }
 
@@ -66,7 +66,7 @@ export class SqlSink implements SpanSink {
   private replicatingTs: Ts | null = null;
   private asked = { id: 0, atUs: 0 };
   private marked: Ts;
-  private kept = 0;
+  private bufferedBytes = 0;
   private closed = false;
   private error: SinkError | null = null;
 
@@ -78,7 +78,7 @@ export class SqlSink implements SpanSink {
     this.marked = startTs;
     this.dispatch = new Dispatch(target.workers);
     this.lanes = Array.from({ length: target.workers }, () => ({
-      ...{ queue: [], underWay: [] },
+      ...{ queue: [], inFlightTxns: [] },
       request: databaseRequest(target),
     }));
   }
@@ -88,7 +88,7 @@ export class SqlSink implements SpanSink {
   }
 
   get inFlight(): number {
-    return this.lanes.reduce((sum, { underWay }) => sum + rowsOf(underWay), 0);
+    return this.lanes.reduce((sum, { inFlightTxns }) => sum + rowsOf(inFlightTxns), 0);
   }
 
   get queued(): number {
@@ -97,7 +97,7 @@ export class SqlSink implements SpanSink {
   }
 
   get bytes(): number {
-    return this.kept;
+    return this.bufferedBytes;
   }
 
   get unanswered(): number {
@@ -118,7 +118,7 @@ export class SqlSink implements SpanSink {
     if (!ruleOn(context.env.rules, R_CKPT_AFTER_FLUSH)) return this.marked;
     let min = before(this.marked, this.dispatch.queued.slice(0, 1));
     // A transaction that conflicted with two lanes can be queued behind later ones, so every queued transaction must be checked.
-    for (const { underWay, queue } of this.lanes) min = before(before(min, underWay), queue);
+    for (const { inFlightTxns, queue } of this.lanes) min = before(before(min, inFlightTxns), queue);
     return min;
   }
 
@@ -135,7 +135,7 @@ export class SqlSink implements SpanSink {
       (ctx.reaches('sink.sql-txn-bytes', txn?.bytes ?? 0) ||
         ctx.reaches('sink.sql-txn-rows', txn?.rows.length ?? 0));
     const bytes = rowBytes(row);
-    this.kept += bytes;
+    this.bufferedBytes += bytes;
     if (txn === undefined || full) this.open.push({ ts, startTs, rows: [row], bytes });
     else {
       txn.rows.push(row);
@@ -167,8 +167,8 @@ export class SqlSink implements SpanSink {
     if (lane === undefined) return false;
     if (tidb !== undefined) {
       this.target = { ...this.target, tidb };
-      lane.queue = [...lane.underWay, ...lane.queue];
-      lane.underWay = [];
+      lane.queue = [...lane.inFlightTxns, ...lane.queue];
+      lane.inFlightTxns = [];
     } else if (error === null) this.arrived(lane, context);
     else this.error ??= ['sink.error', error];
     this.write(context);
@@ -199,7 +199,7 @@ export class SqlSink implements SpanSink {
     copy.lanes = this.lanes.map((lane) => ({ ...lane, request: lane.request.clone() }));
     copy.replicatingTs = this.replicatingTs;
     copy.asked = this.asked;
-    copy.kept = this.kept;
+    copy.bufferedBytes = this.bufferedBytes;
     copy.closed = this.closed;
     copy.error = this.error;
     return copy;
@@ -230,13 +230,13 @@ export class SqlSink implements SpanSink {
     let count = 0;
     for (let rows = 0; count < lane.queue.length && rows < this.target.txnRowsMax; count++)
       rows += must(lane.queue[count], 'transaction').rows.length;
-    lane.underWay = lane.queue.slice(0, count);
+    lane.inFlightTxns = lane.queue.slice(0, count);
     lane.queue = lane.queue.slice(count);
-    const statements = sqlStatementsForTxns(lane.underWay.map(changesOf), this.target, replicatingTs);
+    const statements = sqlStatementsForTxns(lane.inFlightTxns.map(changesOf), this.target, replicatingTs);
     const id = requestNumber(context);
     const { ctx, env } = context;
     const { changefeed, span } = this.scope;
-    const changes = lane.underWay.flatMap(({ rows }) => rows.map(({ key, ts }) => ({ key, ts })));
+    const changes = lane.inFlightTxns.flatMap(({ rows }) => rows.map(({ key, ts }) => ({ key, ts })));
     const [begin, ...rest] = transactionSteps(id, { changefeed, statements, changes }, this.target);
     const first: TxnControl = { ...begin, tidb: this.target.tidb };
     lane.request.sendSteps([first, ...rest], context);
@@ -247,15 +247,15 @@ export class SqlSink implements SpanSink {
   private arrived(lane: Lane, { ctx, env }: CaptureContext): void {
     const { changefeed, span } = this.scope;
     const { capture } = env;
-    for (const txn of lane.underWay) {
+    for (const txn of lane.inFlightTxns) {
       this.dispatch.done(txn);
       for (const row of txn.rows) {
         const { key, ts } = row;
-        this.kept -= rowBytes(row);
+        this.bufferedBytes -= rowBytes(row);
         ctx.trace({ kind: 'sink.wrote', capture, changefeed, span, key, ts });
       }
     }
-    lane.underWay = [];
+    lane.inFlightTxns = [];
   }
 
   private askTs(context: CaptureContext): void {

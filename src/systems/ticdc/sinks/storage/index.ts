@@ -74,9 +74,9 @@ export class StorageSink extends ServerSink {
     if (this.flushedAtUs < 0) this.flushedAtUs = nowUs;
     if (this.rows.length === 0 || !this.due(nowUs)) return;
     this.flushedAtUs = nowUs;
-    this.underWay = this.rows;
+    this.inFlightRows = this.rows;
     this.rows = [];
-    this.jobs = this.jobsFor(this.underWay, context.ctx.wallMs());
+    this.jobs = this.jobsFor(this.inFlightRows, context.ctx.wallMs());
     this.traceSent(requestNumber(context), context);
     this.next(context);
   }

@@ -74,20 +74,20 @@ export class SinkWorker {
     const end = Math.min(rows.length, head + config.sinkBatchEntries);
     const deletes = rows[head]?.value === null;
     let bytes = 0;
-    let at = head;
+    let index = head;
     let full = end - head === config.sinkBatchEntries;
-    for (; at < end; at++) {
-      const row = rows[at] as CdcRow;
+    for (; index < end; index++) {
+      const row = rows[index] as CdcRow;
       bytes += rowBytes(row);
-      const overflows = bytes > config.sinkBatchBytes && at > head;
+      const overflows = bytes > config.sinkBatchBytes && index > head;
       if ((row.value === null) !== deletes || overflows) {
         full = true;
         break;
       }
     }
     if (!full && this.taken >= this.dueTo) return null;
-    const batch = rows.slice(head, at);
-    this.head = at;
+    const batch = rows.slice(head, index);
+    this.head = index;
     this.taken += batch.length;
     this.batchLeft = batch.length;
     this.compact();

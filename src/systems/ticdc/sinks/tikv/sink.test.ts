@@ -11,7 +11,7 @@ import { TikvClient } from '../../../tikv-client/client.ts';
 import { RawSink } from './raw-sink.ts';
 import type { SpanScope } from '../span-sink.ts';
 import { SinkWorker } from './sink-worker.ts';
-import { kitOf } from '../../testing.ts';
+import { testContext } from '../../testing.ts';
 
 const SMALL = { ...CONFIG.ticdc, sinkBatchEntries: 4, sinkBatchBytes: 200 };
 
@@ -126,7 +126,7 @@ class SinkBench {
   readonly written: CdcRow[] = [];
 
   constructor(off: readonly string[] = []) {
-    this.context = kitOf(this.ctx, { ...CONFIG, ticdc: SMALL }, off);
+    this.context = testContext(this.ctx, { ...CONFIG, ticdc: SMALL }, off);
   }
 
   /** Answers PD: two Regions cut at `m`, both led by store 101. */

@@ -30,7 +30,7 @@ export class TxnSink implements SpanSink, TxnWriter {
   readonly tikv: TikvClient;
   private rows: CdcRow[] = [];
   /** Upstream rows of the transaction under way. */
-  private underWay: readonly CdcRow[] = [];
+  private inFlightRows: readonly CdcRow[] = [];
   batch = new Batch(0);
   private marked: Ts;
   private closed = false;
@@ -49,7 +49,7 @@ export class TxnSink implements SpanSink, TxnWriter {
   }
 
   get inFlight(): number {
-    return this.underWay.length;
+    return this.inFlightRows.length;
   }
 
   get queued(): number {
@@ -62,7 +62,7 @@ export class TxnSink implements SpanSink, TxnWriter {
 
   checkpoint(context: CaptureContext): Ts {
     if (!ruleOn(context.env.rules, R_CKPT_AFTER_FLUSH)) return this.marked;
-    const first = this.underWay[0] ?? this.rows[0];
+    const first = this.inFlightRows[0] ?? this.rows[0];
     return first === undefined ? this.marked : (Math.min(this.marked, first.ts - 1) as Ts);
   }
 
@@ -78,8 +78,8 @@ export class TxnSink implements SpanSink, TxnWriter {
   tick(context: CaptureContext): void {
     const host = this.host(context);
     this.tikv.sweep(host, context.ctx);
-    if (this.closed || this.underWay.length > 0 || this.rows.length === 0) return;
-    this.underWay = this.takeBatch(context);
+    if (this.closed || this.inFlightRows.length > 0 || this.rows.length === 0) return;
+    this.inFlightRows = this.takeBatch(context);
     this.begin(host, context.ctx);
   }
 
@@ -107,7 +107,7 @@ export class TxnSink implements SpanSink, TxnWriter {
   clone(): TxnSink {
     const copy = new TxnSink(this.scope, this.startTs, this.tikv.clone());
     copy.rows = this.rows.slice();
-    copy.underWay = this.underWay;
+    copy.inFlightRows = this.inFlightRows;
     copy.batch = this.batch.clone();
     copy.marked = this.marked;
     copy.closed = this.closed;
@@ -117,7 +117,7 @@ export class TxnSink implements SpanSink, TxnWriter {
   /** Returns the writes of the current transaction: the last version of each key, with its upstream commit ts. */
   writes(): readonly TxnWrite[] {
     const last = new Map<string, CdcRow>();
-    for (const row of this.underWay) last.set(row.key, row);
+    for (const row of this.inFlightRows) last.set(row.key, row);
     return [...last.values()].map(({ key, value, ts: sourceTs }) => {
       return { op: value === null ? 'delete' : 'put', key, value, sourceTs };
     });
@@ -136,9 +136,9 @@ export class TxnSink implements SpanSink, TxnWriter {
     }
     const { changefeed, span } = this.scope;
     const { capture } = context.env;
-    for (const { key, ts } of this.underWay)
+    for (const { key, ts } of this.inFlightRows)
       context.ctx.trace({ kind: 'sink.wrote', capture, changefeed, span, key, ts });
-    this.underWay = [];
+    this.inFlightRows = [];
   }
 
   private host(context: CaptureContext): TxnWriterHost {

@@ -76,7 +76,7 @@ export class TxnWriterHost extends SinkHost implements TxnHost {
   }
 
   /** A sink traces only the rows that it wrote, not the steps of its transactions. */
-  tell(): void {}
+  trace(): void {}
 
   end(_batch: TxnCaller, how: Ending): void {
     this.writer.onEnded(how, this, this.context);

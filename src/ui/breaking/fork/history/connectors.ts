@@ -27,7 +27,7 @@ export interface LaneConnectors {
 }
 
 export function layoutLaneConnectors(
-  told: LabelledRaceHistory,
+  history: LabelledRaceHistory,
   rows: LaneRowsLayout,
   width: number,
 ): LaneConnectors {
@@ -42,18 +42,18 @@ export function layoutLaneConnectors(
     taken.push(inflateRect(box, 2));
     return { words, box };
   };
-  const lines = told.flights.map((flight) => ({
+  const lines = history.flights.map((flight) => ({
     flight,
     from: anchorOf(rows, flight.from, flight.sentAt, flight.to),
     to: anchorOf(rows, flight.to, flight.at, flight.from),
   }));
-  const isCrossed = ({ x, y: at }: Point, w: number) =>
+  const isCrossed = ({ x, y }: Point, w: number) =>
     lines.some(({ from, to }) => {
-      const share = (at - from.y) / (to.y - from.y);
+      const share = (y - from.y) / (to.y - from.y);
       const crossing = from.x + (to.x - from.x) * share;
       return share > 0 && share < 1 && crossing > x - PADDING_PX && crossing < x + w + PADDING_PX;
     });
-  const shaded = told.overlaps.map(({ bars: places, from, to, label: words }) => {
+  const shaded = history.overlaps.map(({ bars: places, from, to, label: words }) => {
     const boxes = places.map((i) => bars[i]?.box ?? NOWHERE);
     const [top = 0, bottom = 0] = boxes.map((each) => centre(each).y).sort((a, b) => a - b);
     const right = to === null ? Math.max(...boxes.map(({ x, w }) => x + w)) : xOf(to);

@@ -23,19 +23,20 @@ export interface HorizontalExtent {
 export const labelWidth = (words: string) => (words === '' ? 0 : textWidth(words, LABEL_FONT));
 
 /** Computes the horizontal positions of a race diagram's steps, bars and marks. */
-export function layoutHorizontalExtents(told: LabelledRaceHistory, width: number) {
-  const columnPx = (width - LANE_NAMES_WIDTH_PX - EARLIER_BARS_MARGIN_PX) / Math.max(1, told.moments.length);
-  const steps = told.moments.map(
+export function layoutHorizontalExtents(history: LabelledRaceHistory, width: number) {
+  const columnPx =
+    (width - LANE_NAMES_WIDTH_PX - EARLIER_BARS_MARGIN_PX) / Math.max(1, history.moments.length);
+  const steps = history.moments.map(
     (_, i) => LANE_NAMES_WIDTH_PX + EARLIER_BARS_MARGIN_PX + i * columnPx + STEP_PX,
   );
-  const xOf = columnTimeScale(told, LANE_NAMES_WIDTH_PX, steps, width - OPEN_BAR_OVERHANG_PX - 8);
+  const xOf = columnTimeScale(history, LANE_NAMES_WIDTH_PX, steps, width - OPEN_BAR_OVERHANG_PX - 8);
   const dotX = ({ card, at }: LabelledMark) => steps[card ?? -1] ?? xOf(at);
-  const barExtents = told.bars.map((bar, i) => {
-    const own = told.marks.filter((mark) => mark.bar === i);
+  const barExtents = history.bars.map((bar, i) => {
+    const own = history.marks.filter((mark) => mark.bar === i);
     const x0 = steps[own.find(({ at }) => at === bar.from)?.card ?? -1] ?? xOf(bar.from, bar.lane);
     const x1 =
       bar.to === null
-        ? Math.max(xOf(told.end), steps.at(-1) ?? 0) + OPEN_BAR_OVERHANG_PX
+        ? Math.max(xOf(history.end), steps.at(-1) ?? 0) + OPEN_BAR_OVERHANG_PX
         : Math.max(x0 + 3, xOf(bar.to, bar.lane));
     return barExtent([x0, x1], own.map(dotX), labelWidth(bar.label), width);
   });
@@ -45,15 +46,16 @@ export function layoutHorizontalExtents(told: LabelledRaceHistory, width: number
     const hasRoom = ({ shape, text }: HorizontalExtent) =>
       shape[0] < x && x <= shape[1] && (x + DOT_PX < text[0] || x - DOT_PX > text[1]);
     const host = barExtents.findIndex(
-      (extent, i) => told.bars[i]?.lane === mark.lane && told.bars[i].look !== 'fault' && hasRoom(extent),
+      (extent, i) =>
+        history.bars[i]?.lane === mark.lane && history.bars[i].look !== 'fault' && hasRoom(extent),
     );
     return mark.bar ?? (mark.label === '' && host >= 0 ? host : null);
   };
-  const hosted = told.marks.map((mark) => ({ ...mark, bar: hostOf(mark) }));
-  const markExtents = told.marks.map((mark) => markExtent(dotX(mark), labelWidth(mark.label), width));
-  const savedExtents = told.saved.map((mark) =>
+  const hosted = history.marks.map((mark) => ({ ...mark, bar: hostOf(mark) }));
+  const markExtents = history.marks.map((mark) => markExtent(dotX(mark), labelWidth(mark.label), width));
+  const savedExtents = history.saved.map((mark) =>
     markExtent(
-      Math.max(dotX(mark), steps[told.moments.findIndex(({ isStep }) => isStep)] ?? 0),
+      Math.max(dotX(mark), steps[history.moments.findIndex(({ isStep }) => isStep)] ?? 0),
       labelWidth(mark.label),
       width,
     ),

@@ -12,7 +12,7 @@ import { describeFailureFork } from '../describe-fork.ts';
 import { labelRaceHistory } from './labels.ts';
 
 /** Labels a race diagram made from `trace`, with the violation at 1000 ms. */
-function told(trace: string, more: Partial<RaceDiagramData> = {}) {
+function described(trace: string, more: Partial<RaceDiagramData> = {}) {
   const fork = makeTestFork(parseTestTrace(trace).cards);
   const history = { lanes: [], bars: [], flights: [], overlaps: [], differences: [], key: 'a', ...more };
   return labelRaceHistory(
@@ -41,7 +41,7 @@ test('faults of one lane that begin and end together share a bar, and nothing el
     { ...first, to: ms(60) },
     bar('down', 'store-1', 50, null),
   ];
-  const { bars } = told('', { bars: [...CUTS, ...others] });
+  const { bars } = described('', { bars: [...CUTS, ...others] });
   expect(bars.map(({ places }) => places)).toEqual([[0, 1], [2], [3], [4], [5]]);
   expect(bars.slice(0, 2)).toMatchObject([
     { look: 'fault', label: 'cut off from store 2; cut off from east' },
@@ -51,7 +51,7 @@ test('faults of one lane that begin and end together share a bar, and nothing el
 
 describe('a card', () => {
   const markFor = (card: string, bars: readonly RaceDiagramBar[]) => {
-    const [mark] = told(card, { bars: [...CUTS, ...bars] }).marks;
+    const [mark] = described(card, { bars: [...CUTS, ...bars] }).marks;
     return [mark?.label, mark?.bar];
   };
 
@@ -83,7 +83,7 @@ describe('a card', () => {
   });
 
   test("looks like the violation if it is the last and within 100 ms of it, unless it is the rule's step", () => {
-    const looks = (trace: string) => told(trace).marks.map(({ look }) => look);
+    const looks = (trace: string) => described(trace).marks.map(({ look }) => look);
     expect(looks('* 900 a any\n* 950 a any')).toEqual(['event', 'harm']);
     expect(looks('! 100 a any\n* 899 a any')).toEqual(['step', 'event']);
     expect(looks('! 1000 a any')).toEqual(['step']);
@@ -101,7 +101,7 @@ test('only a slow message has a label, which names it as exactly as is known', (
     flight('kv.get-response', 600),
     flight('other', 600),
   ];
-  expect(told('', { flights }).flights.map(({ label }) => label)).toEqual([
+  expect(described('', { flights }).flights.map(({ label }) => label)).toEqual([
     '',
     ...['vote request', 'reply', 'message'].map((name) => `${name}: 500 ms on its way`),
   ]);
@@ -118,7 +118,7 @@ test.each<[string, RaceDiagramBar[]]>([
   ],
   ['two PD leaders', [bar('leads-pd', 'pd-1', 0, null), bar('leads-pd', 'pd-2', 0, null)]],
 ])('an overlap is labelled "%s", and follows its bars when faults are joined', (label, bars) => {
-  const { overlaps } = told('', {
+  const { overlaps } = described('', {
     bars: [...CUTS, ...bars],
     overlaps: [{ bars: [2, 3], from: 0, to: null }],
   });
@@ -137,10 +137,10 @@ test.each<[DifferenceWithRuleOn, look: string, at: number, label: string]>([
   [{ is: 'no-bar', bar: 0 }, 'absent', 100, 'Store 1: leads Region 1, term 2'],
   [{ is: 'end', bar: 0, at: ms(150) }, 'saved', 150, 'Store 1: steps down'],
 ])('the green strip shows a difference %j', (difference, look, at, label) => {
-  const { saved } = told(`* 400 store-3 ${ELECTED}`, { bars: [LEADS], differences: [difference] });
+  const { saved } = described(`* 400 store-3 ${ELECTED}`, { bars: [LEADS], differences: [difference] });
   expect(saved).toMatchObject([{ look, at: ms(at), label }]);
 });
 
 test('a difference that has no label is left out', () => {
-  expect(told('* 400 store-3 any', { differences: [{ is: 'no-event', card: 0 }] }).saved).toEqual([]);
+  expect(described('* 400 store-3 any', { differences: [{ is: 'no-event', card: 0 }] }).saved).toEqual([]);
 });

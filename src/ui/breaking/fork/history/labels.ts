@@ -121,9 +121,9 @@ export function labelRaceHistory(
         bar.lane === process && bar.to === at && events.some(({ kind }) => ENDED_BY[kind] === bar.state),
     );
     const place = own >= 0 ? own : ended;
-    const isHarm = card === cards.length - 1 && origin.at - at <= AT_ONCE_US;
+    const isViolation = card === cards.length - 1 && origin.at - at <= AT_ONCE_US;
     const bar = label === '' && place >= 0 ? bars.findIndex(({ places }) => places.includes(place)) : null;
-    const look = isHarm ? 'harm' : 'event';
+    const look = isViolation ? 'harm' : 'event';
     return { lane: process, at, card, label, bar, look: isStep ? 'step' : look };
   });
   const tellDifference = (

@@ -7,7 +7,7 @@ import type { LaneConnectors } from './connectors.ts';
 export type HistoryLayout = LaneRowsLayout & LaneConnectors;
 
 /** Lays out the diagram of a race so that no label covers another. */
-export function layoutHistory(told: LabelledRaceHistory, width: number, room: number): HistoryLayout {
-  const rows = layoutLaneRows(told, width, room);
-  return { ...rows, ...layoutLaneConnectors(told, rows, width) };
+export function layoutHistory(history: LabelledRaceHistory, width: number, room: number): HistoryLayout {
+  const rows = layoutLaneRows(history, width, room);
+  return { ...rows, ...layoutLaneConnectors(history, rows, width) };
 }

@@ -16,27 +16,27 @@ const LANE_PX = 32;
  * appear.
  */
 export function RaceHistoryDiagram({
-  told,
+  history,
   shown,
   scale,
 }: {
-  told: LabelledRaceHistory;
+  history: LabelledRaceHistory;
   shown: number;
   scale: number;
 }) {
   const frame = useRef<HTMLElement>(null);
   const size = useSize(frame);
   const [w, h] = [size.w / scale, size.h / scale];
-  const layout = useMemo(() => (w === 0 ? null : layoutHistory(told, w, h)), [told, w, h]);
+  const layout = useMemo(() => (w === 0 ? null : layoutHistory(history, w, h)), [history, w, h]);
   const least = useMemo(
-    () => (w === 0 ? LANE_PX * told.lanes.length : layoutHistory(told, w, 0).height),
-    [told, w],
+    () => (w === 0 ? LANE_PX * history.lanes.length : layoutHistory(history, w, 0).height),
+    [history, w],
   );
-  const name = told.lanes
+  const name = history.lanes
     .map(({ id, name: lane }) =>
       forkStrings().onLane(
         lane,
-        told.bars.flatMap((bar) => (bar.lane === id ? bar.label : [])).join(forkStrings().and),
+        history.bars.flatMap((bar) => (bar.lane === id ? bar.label : [])).join(forkStrings().and),
       ),
     )
     .join(' ');
@@ -51,14 +51,22 @@ export function RaceHistoryDiagram({
           fontSize={LABEL_FONT.px}
           fontWeight={LABEL_FONT.weight}
         >
-          <Race {...{ told, layout, shown }} />
+          <Race {...{ history, layout, shown }} />
         </svg>
       )}
     </figure>
   );
 }
 
-function Race({ told, layout, shown }: { told: LabelledRaceHistory; layout: HistoryLayout; shown: number }) {
+function Race({
+  history,
+  layout,
+  shown,
+}: {
+  history: LabelledRaceHistory;
+  layout: HistoryLayout;
+  shown: number;
+}) {
   const { lanes, steps, bars, marks, flights, overlaps } = layout;
   const isWhole = shown >= steps.length;
   const saved = isWhole ? layout.saved : null;
@@ -71,7 +79,7 @@ function Race({ told, layout, shown }: { told: LabelledRaceHistory; layout: Hist
       hasLine: !bars.some((bar) => bar.box.y > box.y && bar.box.y < box.y + box.h),
     })),
     guides: steps.slice(0, shown).map((x, i) => {
-      const isStep = told.moments[i]?.isStep === true;
+      const isStep = history.moments[i]?.isStep === true;
       return { x, ys: [0, isStep && isWhole ? layout.height : bottom], isStep };
     }),
     shades: overlaps.map(({ box, text }) => ({ box, look: 'note', texts: text === null ? [] : [text] })),

@@ -39,21 +39,24 @@ export interface LaneRowsLayout {
  * Lays out the lanes, giving each as many rows as keep its labels apart. The lanes grow, up to a limit, to fill the height `room`, and
  * exceed it if they must.
  */
-export function layoutLaneRows(told: LabelledRaceHistory, width: number, room: number): LaneRowsLayout {
-  const { steps, xOf, hosted, barExtents, markExtents, savedExtents } = layoutHorizontalExtents(told, width);
-  const lanes = orderedLanes(told);
+export function layoutLaneRows(history: LabelledRaceHistory, width: number, room: number): LaneRowsLayout {
+  const { steps, xOf, hosted, barExtents, markExtents, savedExtents } = layoutHorizontalExtents(
+    history,
+    width,
+  );
+  const lanes = orderedLanes(history);
   const rows = new Map<HorizontalExtent, number>();
   const counts = lanes.map(({ id }) =>
     packRows(rows, [
-      ...barExtents.filter((_, i) => told.bars[i]?.lane === id),
+      ...barExtents.filter((_, i) => history.bars[i]?.lane === id),
       ...markExtents.filter((_, i) => hosted[i]?.lane === id && hosted[i].bar === null),
     ]),
   );
   const savedRows = savedExtents.length === 0 ? 0 : packRows(rows, savedExtents);
   const total = counts.reduce((sum, count) => sum + count, savedRows);
   // Widen the gap below a lane if one of its bars overlaps in time with a bar on a lower lane, to make room for the overlap's label.
-  const laneOf = (bar: number) => lanes.findIndex(({ id }) => id === told.bars[bar]?.lane);
-  const widened = new Set(told.overlaps.map((each) => Math.min(...each.bars.map(laneOf))));
+  const laneOf = (bar: number) => lanes.findIndex(({ id }) => id === history.bars[bar]?.lane);
+  const widened = new Set(history.overlaps.map((each) => Math.min(...each.bars.map(laneOf))));
   const gapsPx = (lanes.length + Math.sign(savedRows)) * LANE_GAP_PX + widened.size * WORDS_PX;
   const rowPx = clamp(
     (room - gapsPx - LANE_PADDING_PX * (lanes.length + 1)) / total,
@@ -81,7 +84,7 @@ export function layoutLaneRows(told: LabelledRaceHistory, width: number, room: n
       rect(x0, top + (row + 0.5) * rowPx - barPx / 2, x1 - x0, barPx);
     return { box: across(extent.shape), text: { words, box: across(extent.text) } };
   };
-  const bars = told.bars.flatMap((bar, i) => {
+  const bars = history.bars.flatMap((bar, i) => {
     const extent = barExtents[i];
     if (extent === undefined) return [];
     return {
@@ -99,7 +102,7 @@ export function layoutLaneRows(told: LabelledRaceHistory, width: number, room: n
   const marks = hosted.flatMap((mark, i) => placeMark(mark, markExtents[i], bandOf(mark.lane).top));
   const saved = green && {
     box: green.box,
-    marks: told.saved.flatMap((mark, i) => placeMark(mark, savedExtents[i], green.top)),
+    marks: history.saved.flatMap((mark, i) => placeMark(mark, savedExtents[i], green.top)),
   };
   const gaps = bands.flatMap(({ box }, i) =>
     widened.has(i) ? box.y + box.h + (LANE_GAP_PX + WORDS_PX) / 2 : [],

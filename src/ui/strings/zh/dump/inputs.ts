@@ -23,11 +23,11 @@ const EXPECTED: Readonly<Record<CellFormat, string>> = {
   'all-digits': '完整的数字（科学记数法已将其舍入；请把该列保存为普通数字）',
 };
 
-const PLACES: Readonly<Record<CellLocationKind, (at: string) => string>> = {
-  line: (at) => `第 ${at} 行：`,
-  entry: (at) => `第 ${at} 条：`,
-  store: (at) => `store ${at}：`,
-  Region: (at) => `Region ${at}：`,
+const PLACES: Readonly<Record<CellLocationKind, (place: string) => string>> = {
+  line: (place) => `第 ${place} 行：`,
+  entry: (place) => `第 ${place} 条：`,
+  store: (place) => `store ${place}：`,
+  Region: (place) => `Region ${place}：`,
 };
 
 export const inputsZh: typeof inputSentences = {
@@ -61,8 +61,8 @@ export const inputsZh: typeof inputSentences = {
   'read.some-peers': (name) =>
     `${name}：每个 Region 只有部分副本；要判断多数派，请执行 \`SELECT * FROM information_schema.TIKV_REGION_PEERS\`。`,
   'read.last-region': (name, id) => `${name}：内容在 Region ${id} 处被截断，该 Region 不计入。`,
-  'read.cell': (name, unit, at, field, form, got) =>
-    `${name}：${at.length === 0 ? '' : PLACES[unit](formatIds(at))}\`${field}\`：应为${EXPECTED[form]}，${at.length > 1 ? `共 ${formatInteger(at.length)} 处，第一处` : ''}实为 ${got}。`,
+  'read.cell': (name, unit, places, field, form, got) =>
+    `${name}：${places.length === 0 ? '' : PLACES[unit](formatIds(places))}\`${field}\`：应为${EXPECTED[form]}，${places.length > 1 ? `共 ${formatInteger(places.length)} 处，第一处` : ''}实为 ${got}。`,
   'read.some-rows': (name, read, count) =>
     `${name}：tiup 统计有 ${formatInteger(count)} 行，文本中只有 ${formatInteger(read)} 行。`,
   'read.no-anchor': (name, line, alias) =>

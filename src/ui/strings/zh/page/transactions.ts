@@ -148,7 +148,7 @@ export const transactionStringsZh: TranslationOf<typeof english> = {
       rolledBack: (us) => `用时 ${briefDuration(us)}。`,
       failed: (us, error) => `事务在 ${briefDuration(us)} 后失败：${error}。`,
     },
-    fate: {
+    outcome: {
       split: (n) => `内存中的 ${formatCount(n)} 个锁随 key 进入新 Region。`,
       transfer: (n) => `内存中的 ${formatCount(n)} 个锁先写入了 Raft 日志。`,
       merge: (n) => `内存中的 ${formatCount(n)} 个锁在合并前写入了 Raft 日志。`,

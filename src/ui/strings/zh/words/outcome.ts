@@ -65,8 +65,8 @@ export const outcomeZh: TranslationsFor<OutcomeSentences> = {
   'outcome.starting': (name) => `${name}还没有收到任何变更。`,
   'outcome.follows': (name, lagMs) => `${name}落后 ${formatRoundedMs(lagMs)}。`,
   'outcome.has-all': (name) => `${name}已同步全部变更。`,
-  'outcome.behind': (name, lagMs, lacking, isOnlyTrouble) =>
-    `${isOnlyTrouble ? '写入均已返回，但' : ''}${name}落后 ${formatRoundedMs(lagMs)}${lacking > 0 ? `，缺少 ${formatCount(lacking)} 个 key 的变更` : ''}。`,
+  'outcome.behind': (name, lagMs, lacking, isOnlyProblem) =>
+    `${isOnlyProblem ? '写入均已返回，但' : ''}${name}落后 ${formatRoundedMs(lagMs)}${lacking > 0 ? `，缺少 ${formatCount(lacking)} 个 key 的变更` : ''}。`,
   'outcome.in-error': (id, sinceMs, restarts, why) =>
     `changefeed ${id} 从 ${formatRoundedMs(sinceMs)} 起一直出错${restarts > 0 ? `，已重启 ${restarts} 次` : ''}：${why}。`,
   'outcome.stopped': (id, sinceMs, lagMs) =>

@@ -21,7 +21,7 @@ export function restartCauseZh(cause: RestartCause, culprit: string): string {
 }
 
 export const streamingZh: TranslationsFor<StreamSentences & StreamViolations> = {
-  'sql.syntax': (at, expected, got) => `第 ${at} 个字符处有语法错误：应为 ${expected}，实为 ${got}`,
+  'sql.syntax': (offset, expected, got) => `第 ${offset} 个字符处有语法错误：应为 ${expected}，实为 ${got}`,
   'sql.no-view': (view, all) => `没有视图 ${view}；现有 ${all}`,
   'sql.no-column': (column, all) => `没有列 ${column}；现有 ${all}`,
   'sql.no-node': (node, nodes) => `没有计算节点 ${node}；应为 1 到 ${nodes}`,

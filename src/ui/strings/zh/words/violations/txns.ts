@@ -11,10 +11,10 @@ export const txnsZh: TranslationsFor<TxnViolations> = {
     `事务 ${formatTs(startTs)} 在 ${formatTs(ts)} 提交了 ${key}，却在 ${formatTs(otherTs)} 提交了 ${other}`,
   'txn-atomicity.carried-in-part': (ts, key, sourceTs, missing) =>
     `上游在 ${formatTs(sourceTs)} 提交的事务被拆开：下游在 ${formatTs(ts)} 的提交包含 ${key}，却缺少 ${missing}`,
-  'txn-atomicity.told-other-ts': (client, startTs, told, commitTs) =>
-    `${client} 被告知事务 ${formatTs(startTs)} 在 ${formatTs(told)} 提交，但实际是在 ${formatTs(commitTs)}`,
-  'txn-atomicity.told-too-much': (client, startTs, told, rolledBack) =>
-    `${client} 被告知事务 ${formatTs(startTs)} 在 ${formatTs(told)} 提交，但其中的 ${rolledBack} 已回滚`,
+  'txn-atomicity.told-other-ts': (client, startTs, ackedTs, commitTs) =>
+    `${client} 被告知事务 ${formatTs(startTs)} 在 ${formatTs(ackedTs)} 提交，但实际是在 ${formatTs(commitTs)}`,
+  'txn-atomicity.told-too-much': (client, startTs, ackedTs, rolledBack) =>
+    `${client} 被告知事务 ${formatTs(startTs)} 在 ${formatTs(ackedTs)} 提交，但其中的 ${rolledBack} 已回滚`,
   'txn-atomicity.told-too-little': (client, startTs, commitTs) =>
     `${client} 被告知事务 ${formatTs(startTs)} 已失败，但实际已在 ${formatTs(commitTs)} 提交`,
   'txn-atomicity.never-committed': (startTs, commitTs, missing) =>

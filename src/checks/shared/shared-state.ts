@@ -40,10 +40,10 @@ export function changefeedCoversChange(
   { id, startKey, endKey }: PlannedChangefeed,
   key: string,
   ts: number,
-  owed: ReplicatedTables,
+  replicated: ReplicatedTables,
 ): boolean {
   return (
-    owed.row(id, key, ts) ??
+    replicated.row(id, key, ts) ??
     ((startKey === '' || encodeRawKey(key) >= encodeRawKey(startKey)) &&
       (endKey === '' || encodeRawKey(key) < encodeRawKey(endKey)))
   );
@@ -60,10 +60,10 @@ export class SharedCheckState {
   readonly txns: AppliedTxnTracker;
   readonly logs: PeerLogs;
   readonly acked: AckedVersions;
-  readonly choices: ForfeitedGuarantees;
+  readonly forfeited: ForfeitedGuarantees;
   readonly lost: LostWrites;
   readonly abandoned: AbandonedChanges;
-  readonly owed: ReplicatedTables;
+  readonly replicated: ReplicatedTables;
   /**
    * True if a changefeed has syncpoints or a redo log, or the run writes rows and has a downstream cluster, so that a target may be
    * compared with upstream as of a past timestamp.
@@ -98,10 +98,13 @@ export class SharedCheckState {
       this.txns = new AppliedTxnTracker(this.rows);
       this.logs = new PeerLogs(this.rows);
       this.acked = new AckedVersions();
-      this.choices = new ForfeitedGuarantees(this.rows, changefeeds);
+      this.forfeited = new ForfeitedGuarantees(this.rows, changefeeds);
       this.lost = new LostWrites(this);
       this.abandoned = new AbandonedChanges(this);
-      this.owed = new ReplicatedTables(this.writes, catalogue === ACCOUNTS_ONLY_CATALOGUE ? [] : changefeeds);
+      this.replicated = new ReplicatedTables(
+        this.writes,
+        catalogue === ACCOUNTS_ONLY_CATALOGUE ? [] : changefeeds,
+      );
       return;
     }
     this.stalenessUs = from.stalenessUs;
@@ -113,10 +116,10 @@ export class SharedCheckState {
     this.txns = from.txns.clone(this.rows);
     this.logs = from.logs.clone(this.rows);
     this.acked = from.acked.clone();
-    this.choices = from.choices.clone(this.rows);
+    this.forfeited = from.forfeited.clone(this.rows);
     this.lost = from.lost.clone(this);
     this.abandoned = from.abandoned.clone(this);
-    this.owed = from.owed.clone(this.writes);
+    this.replicated = from.replicated.clone(this.writes);
   }
 
   /** Creates the shared state of the checks for a run with these settings. */
@@ -135,17 +138,17 @@ export class SharedCheckState {
     const hasUsualCache = (['allocAheadUs', 'batchMin', 'batchMax'] as const).every(
       (name) => causalTs[name] >= CAUSAL_TS_SETTINGS[name].watchable,
     );
-    const basis = new SharedCheckState(
+    const shared = new SharedCheckState(
       watchdogUs,
       hasPoints,
       changefeeds,
       raft.electionTicks * raft.tickUs,
       catalogue,
     );
-    basis.hasUsualCache = hasUsualCache && (causalTs.cache || causalTs.generation === 'hlc');
-    basis.stalenessUs = stalenessUs;
-    basis.deadlockUs = 2 * longestRoundTripUs < txn.lockWaitUs ? 2 * txn.lockWaitUs : Infinity;
-    return basis;
+    shared.hasUsualCache = hasUsualCache && (causalTs.cache || causalTs.generation === 'hlc');
+    shared.stalenessUs = stalenessUs;
+    shared.deadlockUs = 2 * longestRoundTripUs < txn.lockWaitUs ? 2 * txn.lockWaitUs : Infinity;
+    return shared;
   }
 
   /** True if changefeeds replicate in both directions. */

@@ -23,13 +23,13 @@ export class CopyOnWriteNumbers {
   }
 
   set(index: number, value: number): void {
-    const at = Math.floor(index / CopyOnWriteNumbers.SIZE);
-    let chunk = this.chunks[at];
+    const page = Math.floor(index / CopyOnWriteNumbers.SIZE);
+    let chunk = this.chunks[page];
     if (chunk === undefined || chunk.owner !== this.token) {
       const data = chunk === undefined ? new Float64Array(CopyOnWriteNumbers.SIZE) : chunk.data.slice();
-      while (this.chunks.length < at) this.chunks.push(undefined);
+      while (this.chunks.length < page) this.chunks.push(undefined);
       chunk = { owner: this.token, data };
-      this.chunks[at] = chunk;
+      this.chunks[page] = chunk;
     }
     chunk.data[index % CopyOnWriteNumbers.SIZE] = value;
   }
@@ -53,13 +53,13 @@ export class CopyOnWriteList<T> {
   }
 
   set(index: number, value: T): void {
-    const at = Math.floor(index / CopyOnWriteList.SIZE);
-    let chunk = this.chunks[at];
+    const page = Math.floor(index / CopyOnWriteList.SIZE);
+    let chunk = this.chunks[page];
     if (chunk === undefined || chunk.owner !== this.token) {
       const data = chunk === undefined ? new Array<T | undefined>(CopyOnWriteList.SIZE) : chunk.data.slice();
-      while (this.chunks.length < at) this.chunks.push(undefined);
+      while (this.chunks.length < page) this.chunks.push(undefined);
       chunk = { owner: this.token, data };
-      this.chunks[at] = chunk;
+      this.chunks[page] = chunk;
     }
     chunk.data[index % CopyOnWriteList.SIZE] = value;
   }
@@ -86,8 +86,8 @@ export class CopyOnWriteTriples {
 
   /** Word `field` (0, 1 or 2) of the entry at `index`. */
   get(index: number, field: 0 | 1 | 2): number {
-    const at = Math.floor(index / CopyOnWriteTriples.SIZE);
-    const data = at === this.openAt ? this.open : this.chunks[at]?.data;
+    const page = Math.floor(index / CopyOnWriteTriples.SIZE);
+    const data = page === this.openAt ? this.open : this.chunks[page]?.data;
     return data?.[(index % CopyOnWriteTriples.SIZE) * 3 + field] ?? 0;
   }
 
@@ -107,16 +107,16 @@ export class CopyOnWriteTriples {
     return copy;
   }
 
-  private own(at: number): Int32Array {
-    if (at === this.openAt && this.open !== null) return this.open;
-    let chunk = this.chunks[at];
+  private own(page: number): Int32Array {
+    if (page === this.openAt && this.open !== null) return this.open;
+    let chunk = this.chunks[page];
     if (chunk === undefined || chunk.owner !== this.token) {
       const data = chunk === undefined ? new Int32Array(CopyOnWriteTriples.SIZE * 3) : chunk.data.slice();
-      while (this.chunks.length < at) this.chunks.push(undefined);
+      while (this.chunks.length < page) this.chunks.push(undefined);
       chunk = { owner: this.token, data };
-      this.chunks[at] = chunk;
+      this.chunks[page] = chunk;
     }
-    this.openAt = at;
+    this.openAt = page;
     this.open = chunk.data;
     return chunk.data;
   }

@@ -44,15 +44,15 @@ export class LostWrites {
   private lost: ReadonlyMap<string, { readonly key: string; readonly cause: CausingCommand }> = new Map();
   private readonly reported = new Memo<readonly Caveat[]>();
 
-  constructor(private readonly basis: SharedCheckState) {
-    this.newest = basis.rows.byRegion('lost-writes newest', (newest) => ({ ...newest }));
-    this.births = basis.rows.byRegion('lost-writes births');
+  constructor(private readonly shared: SharedCheckState) {
+    this.newest = shared.rows.byRegion('lost-writes newest', (newest) => ({ ...newest }));
+    this.births = shared.rows.byRegion('lost-writes births');
   }
 
   /** Tracks applied and acknowledged writes, and unsafe recoveries. Call with each trace record, before any check sees it. */
   observe(record: TraceRecord): void {
-    this.basis.writes.observe(record, this.onWrite);
-    this.basis.txns.observe(record, this.onTxnStep);
+    this.shared.writes.observe(record, this.onWrite);
+    this.shared.txns.observe(record, this.onTxnStep);
     const { event } = record;
     switch (event.kind) {
       case 'client.acked':
@@ -96,8 +96,8 @@ export class LostWrites {
     });
   }
 
-  clone(basis: SharedCheckState): LostWrites {
-    const copy = new LostWrites(basis);
+  clone(shared: SharedCheckState): LostWrites {
+    const copy = new LostWrites(shared);
     copy.entries = this.entries.clone();
     copy.terms = this.terms.clone();
     copy.stamps = this.stamps.clone();
@@ -115,7 +115,7 @@ export class LostWrites {
       this.keep(write, write.ts);
       return;
     }
-    const name = this.lost.size === 0 ? '' : nameOf(this.basis.keys.idOf(write.key), write.startTs);
+    const name = this.lost.size === 0 ? '' : nameOf(this.shared.keys.idOf(write.key), write.startTs);
     // A write that was counted as lost is not lost after all if its lock survived and a reader has committed it again.
     if (this.lost.has(name)) this.lost = new Map([...this.lost].filter(([each]) => each !== name));
     this.keep(write, write.startTs);
@@ -127,14 +127,14 @@ export class LostWrites {
 
   private keep({ cluster, key, region, index, term }: WriteProposal | TxnProposal, ts: number): void {
     if (cluster !== 'upstream') return;
-    const at = this.entryCount++;
-    this.entries.set(at, this.basis.keys.idOf(key), region, index);
-    this.terms.set(at, term);
-    this.stamps.set(at, ts);
+    const position = this.entryCount++;
+    this.entries.set(position, this.shared.keys.idOf(key), region, index);
+    this.terms.set(position, term);
+    this.stamps.set(position, ts);
   }
 
   private onAcked(key: string, ts: number): void {
-    this.ackedKeys.set(this.ackedCount, this.basis.keys.idOf(key));
+    this.ackedKeys.set(this.ackedCount, this.shared.keys.idOf(key));
     this.ackedStamps.set(this.ackedCount++, ts);
   }
 
@@ -160,20 +160,24 @@ export class LostWrites {
   }
 
   private giveUp(region: RegionId, isLost: (key: string, entry: Position) => boolean): void {
-    const { entries, basis } = this;
-    const cause = basis.choices.history.giveUp(region);
+    const { entries, shared } = this;
+    const cause = shared.forfeited.history.giveUp(region);
     if (cause === null) return;
     const gone = new Set<string>();
-    for (let at = 0; at < this.entryCount; at++) {
-      const key = entries.get(at, 0);
-      const entry = { region: entries.get(at, 1), index: entries.get(at, 2), term: this.terms.get(at) };
-      if (isLost(basis.keys.keyOf(key), entry)) gone.add(nameOf(key, this.stamps.get(at)));
+    for (let index = 0; index < this.entryCount; index++) {
+      const key = entries.get(index, 0);
+      const entry = {
+        region: entries.get(index, 1),
+        index: entries.get(index, 2),
+        term: this.terms.get(index),
+      };
+      if (isLost(shared.keys.keyOf(key), entry)) gone.add(nameOf(key, this.stamps.get(index)));
     }
     const lost = new Map(this.lost);
-    for (let at = 0; at < this.ackedCount; at++) {
-      const key = this.ackedKeys.get(at);
-      const name = nameOf(key, this.ackedStamps.get(at));
-      if (gone.has(name) && !lost.has(name)) lost.set(name, { key: basis.keys.keyOf(key), cause });
+    for (let index = 0; index < this.ackedCount; index++) {
+      const key = this.ackedKeys.get(index);
+      const name = nameOf(key, this.ackedStamps.get(index));
+      if (gone.has(name) && !lost.has(name)) lost.set(name, { key: shared.keys.keyOf(key), cause });
     }
     this.lost = lost;
   }

@@ -2,7 +2,7 @@ import type { RegionId } from '../../model/ids.ts';
 import type { Operator } from './operators.ts';
 
 /** The running operators, at most one per Region. */
-export class OperatorBook {
+export class OperatorTable {
   private running = new Map<number, Operator>();
   private byRegion = new Map<RegionId, number>();
 
@@ -40,8 +40,8 @@ export class OperatorBook {
     for (const region of occupied(operator)) this.byRegion.delete(region);
   }
 
-  clone(): OperatorBook {
-    const copy = new OperatorBook();
+  clone(): OperatorTable {
+    const copy = new OperatorTable();
     copy.running = new Map(this.running);
     copy.byRegion = new Map(this.byRegion);
     return copy;

@@ -26,16 +26,16 @@ export class AbandonedChanges {
   /** The list is replaced, never mutated. */
   private backlogs: readonly Backlog[] = [];
 
-  constructor(private readonly basis: SharedCheckState) {}
+  constructor(private readonly shared: SharedCheckState) {}
 
   /** Call with each trace record, before the other shared state forgets a removed changefeed. */
   observe(record: TraceRecord): void {
-    this.basis.writes.observe(record, this.onWrite);
+    this.shared.writes.observe(record, this.onWrite);
     const { event } = record;
     if (event.kind === 'changefeed.state-changed' && event.state === 'removed')
       this.onRemoved(event.changefeed);
     if (event.kind !== 'changefeed.checkpoint' || this.backlogs.length === 0) return;
-    const { changefeed, target, range } = this.basis.choices.writerOf(event.changefeed);
+    const { changefeed, target, range } = this.shared.forfeited.writerOf(event.changefeed);
     if (range === null) return;
     this.backlogs = this.backlogs.flatMap((backlog) => {
       if (backlog.target !== target) return backlog;
@@ -51,8 +51,8 @@ export class AbandonedChanges {
     }));
   }
 
-  clone(basis: SharedCheckState): AbandonedChanges {
-    const copy = new AbandonedChanges(basis);
+  clone(shared: SharedCheckState): AbandonedChanges {
+    const copy = new AbandonedChanges(shared);
     copy.keys = this.keys.clone();
     copy.stamps = this.stamps.clone();
     copy.count = this.count;
@@ -62,18 +62,18 @@ export class AbandonedChanges {
 
   private readonly onWrite = ({ cluster, key, ts }: WriteProposal): void => {
     if (cluster !== 'upstream') return;
-    this.keys.set(this.count, this.basis.keys.idOf(key));
+    this.keys.set(this.count, this.shared.keys.idOf(key));
     this.stamps.set(this.count++, ts);
   };
 
   private onRemoved(changefeed: ChangefeedId): void {
-    const { choices } = this.basis;
-    const { target, range, checkpoint, startTs } = choices.writerOf(changefeed);
+    const { forfeited } = this.shared;
+    const { target, range, checkpoint, startTs } = forfeited.writerOf(changefeed);
     // A recovery or switchover that removes a changefeed accounts for its backlog itself.
-    if (range === null || choices.command('removeChangefeed', changefeed) === null) return;
+    if (range === null || forfeited.command('removeChangefeed', changefeed) === null) return;
     const changes: Backlog['changes'][number][] = [];
-    for (let at = 0; at < this.count; at++) {
-      const [key, ts] = [this.basis.keys.keyOf(this.keys.get(at)), this.stamps.get(at)];
+    for (let index = 0; index < this.count; index++) {
+      const [key, ts] = [this.shared.keys.keyOf(this.keys.get(index)), this.stamps.get(index)];
       if (ts > checkpoint && ts > startTs && this.covers(changefeed, range, key, ts))
         changes.push({ key, ts });
     }
@@ -81,6 +81,6 @@ export class AbandonedChanges {
   }
 
   private covers(changefeed: ChangefeedId, range: KeyRange, key: string, ts: number): boolean {
-    return this.basis.owed.row(changefeed, key, ts) ?? rangeContains(range, encodeRawKey(key));
+    return this.shared.replicated.row(changefeed, key, ts) ?? rangeContains(range, encodeRawKey(key));
   }
 }

@@ -7,7 +7,7 @@ export class RangeMap<T> {
   private claims: (T | null)[] = [null];
 
   /** Returns the value of the range that contains `key`, or null if that range has none. */
-  at(key: string): T | null {
+  get(key: string): T | null {
     return this.claims[this.floor(key)] ?? null;
   }
 
@@ -46,11 +46,11 @@ export class RangeMap<T> {
 
   /** Returns the position of the range boundary at `key`, and inserts the boundary if it is missing. */
   private cut(key: string): number {
-    const at = this.floor(key);
-    if (this.starts[at] === key) return at;
-    this.starts.splice(at + 1, 0, key);
-    this.claims.splice(at + 1, 0, this.claims[at] ?? null);
-    return at + 1;
+    const index = this.floor(key);
+    if (this.starts[index] === key) return index;
+    this.starts.splice(index + 1, 0, key);
+    this.claims.splice(index + 1, 0, this.claims[index] ?? null);
+    return index + 1;
   }
 
   /** Merges neighbouring ranges with equal values, at the boundary positions in `[begin, end]`. */

@@ -59,7 +59,7 @@ function regionUsOf(kind: LimitKind, { limits, isLifted }: Entry, config: PdConf
  * Tracks the stores' heartbeats, slow scores and store limits. It is kept in memory, so a new PD leader first assumes that the stores are
  * up.
  */
-export class StoreBook {
+export class StoreStats {
   /** The time of each store's last heartbeat (monotonic µs). */
   private seenUs = new Map<StoreId, number>();
   /**
@@ -150,8 +150,8 @@ export class StoreBook {
     return isSmall ? Math.floor(regionUs / SMALL_SHARE) : regionUs;
   }
 
-  clone(): StoreBook {
-    const copy = new StoreBook();
+  clone(): StoreStats {
+    const copy = new StoreStats();
     copy.seenUs = new Map(this.seenUs);
     copy.joinedUs = new Map(this.joinedUs);
     copy.slowScores = new Map(this.slowScores);

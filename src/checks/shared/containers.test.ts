@@ -171,7 +171,7 @@ describe('range map', () => {
         const over = claims.filter((claim) => claim.from <= key && (claim.to === '' || key < claim.to));
         return over.length === 0 ? null : Math.max(...over.map((claim) => claim.value));
       };
-      const answers = (of: RangeMap<{ value: number }>) => letters.map((key) => of.at(key)?.value ?? null);
+      const answers = (of: RangeMap<{ value: number }>) => letters.map((key) => of.get(key)?.value ?? null);
       let copy = map.clone();
       let then = letters.map(largest);
       for (let step = 0; step < 25; step++) {

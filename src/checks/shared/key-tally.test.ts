@@ -62,7 +62,7 @@ interface Twin {
 }
 
 interface State {
-  readonly basis: SharedCheckState;
+  readonly shared: SharedCheckState;
   readonly checks: readonly Check[];
   twin: Twin;
   now: number;
@@ -108,8 +108,8 @@ function sample({ checks, now }: State) {
 }
 
 function copyOf(state: State): State {
-  const basis = state.basis.clone();
-  return { ...state, basis, checks: state.checks.map((check) => check.clone(basis)) };
+  const shared = state.shared.clone();
+  return { ...state, shared, checks: state.checks.map((check) => check.clone(shared)) };
 }
 
 /** Generates random histories of two changefeeds, with samples and seeks in between. */
@@ -123,11 +123,11 @@ class Walk {
 
   constructor(seed: number) {
     this.rng = Rng.fromSeed(seed);
-    const basis = new SharedCheckState(undefined, false, [], 0, { initial: TABLES, jobs: [] });
+    const shared = new SharedCheckState(undefined, false, [], 0, { initial: TABLES, jobs: [] });
     const checks = [downstreamEqualityCheck, targetCompletenessCheck, tablesCoveredCheck].map((spec) =>
-      spec.create(basis),
+      spec.create(shared),
     );
-    this.state = { basis, checks, now: 0, twin: { upstream: [], downstream: [], queue: [], dropped: [] } };
+    this.state = { shared, checks, now: 0, twin: { upstream: [], downstream: [], queue: [], dropped: [] } };
     this.trace.queued('cf-2');
     for (const n of [1, 2]) this.trace.subscribed(1, 1, n, [START_KEY, ''], START_TS, `cf-${n}`);
     this.observe();
@@ -210,8 +210,8 @@ class Walk {
     // A write counts as effective only when the next record arrives, so add one.
     trace.windowSaved(0);
     for (const record of trace.records.slice(this.read)) {
-      state.basis.owed.observe(record.event);
-      state.basis.choices.observe(record, state.basis.owed);
+      state.shared.replicated.observe(record.event);
+      state.shared.forfeited.observe(record, state.shared.replicated);
       for (const check of state.checks) check.observe(record, () => {});
     }
     this.read = trace.records.length;

@@ -80,7 +80,7 @@ export class ForfeitedGuarantees {
   }
 
   /** Tracks operator actions and faults that give up a guarantee. Call with each trace record, before any check sees it. */
-  observe(record: TraceRecord, owed: ReplicatedTables): void {
+  observe(record: TraceRecord, replicated: ReplicatedTables): void {
     const { at, event } = record;
     this.history.observe(record, this);
     switch (event.kind) {
@@ -95,7 +95,7 @@ export class ForfeitedGuarantees {
         return;
       case 'cdc.subscribed':
         if (!event.capture.startsWith('tool-') && !isDdlSubscriptionId(event.changefeed))
-          this.onSubscribed(event, owed);
+          this.onSubscribed(event, replicated);
         return;
       case 'changefeed.checkpoint': {
         const writer = this.writers.get(event.changefeed);
@@ -207,7 +207,7 @@ export class ForfeitedGuarantees {
 
   private onSubscribed(
     { changefeed, startKey, endKey, checkpointTs }: EventOf<'cdc.subscribed'>,
-    owed: ReplicatedTables,
+    replicated: ReplicatedTables,
   ): void {
     // Ignore a subscription that was in flight when its changefeed ended.
     const ended = this.former.findLast((each) => each.changefeed === changefeed);
@@ -217,28 +217,29 @@ export class ForfeitedGuarantees {
       writer.range === null ? { startKey, endKey } : coveringRange(writer.range, { startKey, endKey });
     // A table filter leaves holes in a changefeed's key range, and a new filter may fill them.
     const isKnown = writer.range?.startKey === range.startKey && writer.range.endKey === range.endKey;
-    if (isKnown && !owed.hasFilter(changefeed)) return;
+    if (isKnown && !replicated.hasFilter(changefeed)) return;
     this.set({ ...writer, range, startTs: writer.range === null ? checkpointTs : writer.startTs });
     const isTable = isRecordKey(decodeRawKey(startKey));
     const shares = (other: Writer) =>
       other.target === writer.target &&
       other.range !== null &&
       rangesOverlap(other.range, range) &&
-      (!isTable || !owed.areApart(changefeed, other.changefeed));
+      (!isTable || !replicated.areApart(changefeed, other.changefeed));
     for (const other of this.writers.values()) {
       if (other.changefeed !== changefeed && shares(other))
-        this.onSecondWriter({ ...writer, range }, other, owed);
+        this.onSecondWriter({ ...writer, range }, other, replicated);
     }
     const predecessor = this.former.findLast(shares);
     if (!isKnown && predecessor !== undefined && predecessor.checkpoint < checkpointTs)
       this.add('skip', writer, writer.cause);
   }
 
-  private onSecondWriter(writer: Writer, other: Writer, owed: ReplicatedTables): void {
+  private onSecondWriter(writer: Writer, other: Writer, replicated: ReplicatedTables): void {
     const { changefeed, range, target } = writer;
     const second = isNewer(other, writer) ? other : writer;
     const cause =
-      second.cause ?? (owed.hasFilter(changefeed) ? this.command('updateChangefeed', changefeed) : null);
+      second.cause ??
+      (replicated.hasFilter(changefeed) ? this.command('updateChangefeed', changefeed) : null);
     this.add('second-writer', second, cause);
     const both = range && other.range && intersectKeyRanges(other.range, range);
     if (cause === null || both === null || target !== DOWNSTREAM) return;

@@ -87,8 +87,8 @@ export class ReplicatedTables {
     const scope = this.scopes.get(changefeed);
     const id = scope === undefined ? 0 : tableOfKey(key);
     if (scope === undefined || id === 0) return null;
-    const at = encodeRawKey(key);
-    if (at < scope.startKey || (scope.endKey !== '' && at >= scope.endKey)) return false;
+    const encoded = encodeRawKey(key);
+    if (encoded < scope.startKey || (scope.endKey !== '' && encoded >= scope.endKey)) return false;
     const filter = filterAt(scope, ts);
     return filter === undefined || filterAccepts(filter, this.nameAt(id, ts));
   }

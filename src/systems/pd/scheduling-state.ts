@@ -17,10 +17,10 @@ import type { Placement } from './placement-rules.ts';
 import { rulesNow } from './placement-rules.ts';
 import { RegionFlow } from './region-flow.ts';
 import type { RegionRow } from './operators.ts';
-import type { Scheduler, SchedulerWorld } from './scheduler.ts';
+import type { Scheduler, OperatorContext } from './scheduler.ts';
 import { isLowOnSpace, scoreOf } from './space.ts';
-import { StoreBook } from './store-book.ts';
-import type { DownTimer, StoreState } from './store-book.ts';
+import { StoreStats } from './store-stats.ts';
+import type { DownTimer, StoreState } from './store-stats.ts';
 
 /** A new PD leader schedules nothing until this share of the Regions has reported. */
 const COLLECT_FACTOR = 0.9;
@@ -28,14 +28,14 @@ const COLLECT_FACTOR = 0.9;
 const COLLECT_STEPS = 5;
 
 /** The other parts of PD from which a view of the cluster is built. */
-export interface Around {
+export interface SchedulingContext {
   readonly scheduler: Scheduler;
   readonly records: readonly StoreRecord[];
-  readonly world: SchedulerWorld;
+  readonly world: OperatorContext;
 }
 
 /** Returns the learner-only stores. A separate rule places their replicas, so schedulers and checkers ignore them. */
-function storesApart(records: readonly StoreRecord[]): readonly StoreId[] {
+function learnerOnlyStores(records: readonly StoreRecord[]): readonly StoreId[] {
   return records.filter(({ learners }) => learners === true).map(({ store }) => store);
 }
 
@@ -45,8 +45,8 @@ function recordOf(store: StoreId, records: readonly StoreRecord[]): Omit<StoreRe
 }
 
 /** Returns the Region as checkers and schedulers see it: without peers on learner-only stores. */
-export function rowToCheck(row: RegionRow, { records }: Pick<Around, 'records'>): RegionRow {
-  return withoutPeersOn(storesApart(records), row);
+export function rowToCheck(row: RegionRow, { records }: Pick<SchedulingContext, 'records'>): RegionRow {
+  return withoutPeersOn(learnerOnlyStores(records), row);
 }
 
 function withoutPeersOn(stores: readonly StoreId[], row: RegionRow): RegionRow {
@@ -57,13 +57,13 @@ function withoutPeersOn(stores: readonly StoreId[], row: RegionRow): RegionRow {
 }
 
 /** The inputs of schedulers and checkers: the configuration, and the statistics gathered from heartbeats. */
-export class Picture {
+export class SchedulingState {
   /** The configuration from the scenario, without changes made at run time. */
   private readonly given: PdConfig;
   private readonly splitBytes: number;
   readonly placement: Placement;
   schedule: Schedule;
-  private book = new StoreBook();
+  private storeStats = new StoreStats();
   private flow: RegionFlow;
   /** The time of each Region's last split (monotonic µs), recorded for all resulting Regions. */
   private splitUs = new Map<RegionId, number>();
@@ -109,15 +109,15 @@ export class Picture {
 
   start(nowUs: number): void {
     this.startedUs = nowUs;
-    this.book.start(nowUs);
+    this.storeStats.start(nowUs);
   }
 
   onStoreJoined(store: StoreId, nowUs: number): void {
-    this.book.onJoined(store, nowUs);
+    this.storeStats.onJoined(store, nowUs);
   }
 
   onStoreHeartbeat(beat: StoreHeartbeat, nowUs: number): void {
-    this.book.onHeartbeat(beat, nowUs);
+    this.storeStats.onHeartbeat(beat, nowUs);
   }
 
   onRegionHeartbeat(beat: RegionHeartbeat): void {
@@ -133,18 +133,24 @@ export class Picture {
     for (const region of regions) this.splitUs.set(region, nowUs);
   }
 
-  /** Charges a new operator to the store limits of the stores that gain (`come`) and lose (`go`) a peer. */
-  onMoved({ come, go }: PeerChanges, sizeMib: number, { records }: Around, nowUs: number): void {
-    const { book, config } = this;
-    for (const store of come) book.changed('add', recordOf(store, records), sizeMib, nowUs, config);
-    for (const store of go) book.changed('remove', recordOf(store, records), sizeMib, nowUs, config);
+  /** Charges a new operator to the store limits of the stores that gain (`added`) and lose (`removed`) a peer. */
+  onMoved(
+    { added, removed }: PeerChanges,
+    sizeMib: number,
+    { records }: SchedulingContext,
+    nowUs: number,
+  ): void {
+    const { storeStats, config } = this;
+    for (const store of added) storeStats.changed('add', recordOf(store, records), sizeMib, nowUs, config);
+    for (const store of removed)
+      storeStats.changed('remove', recordOf(store, records), sizeMib, nowUs, config);
   }
 
   /**
    * True once most Regions have reported to this PD leader, in total and on each store, or the wait has timed out. Scheduling on an
    * incomplete view would cause needless moves (pd: pkg/schedule/prepare_checker.go).
    */
-  isPrepared({ world, records }: Around, nowUs: number): boolean {
+  isPrepared({ world, records }: SchedulingContext, nowUs: number): boolean {
     if (this.prepared || nowUs - this.startedUs > COLLECT_STEPS * this.config.operatorTimeoutUs) {
       this.prepared = true;
       return true;
@@ -160,13 +166,13 @@ export class Picture {
   }
 
   /** Prepares a round: drops statistics of removed Regions and old splits, and updates which store counts as slow. */
-  refresh(around: Around, nowUs: number): void {
+  refresh(schedulingContext: SchedulingContext, nowUs: number): void {
     for (const region of this.flow.regions())
-      if (around.world.regions.table.byId(region) === null) this.flow.forget(region);
-    for (const [region, at] of this.splitUs)
-      if (nowUs - at >= this.config.splitMergeIntervalUs) this.splitUs.delete(region);
+      if (schedulingContext.world.regions.table.byId(region) === null) this.flow.forget(region);
+    for (const [region, splitAtUs] of this.splitUs)
+      if (nowUs - splitAtUs >= this.config.splitMergeIntervalUs) this.splitUs.delete(region);
     this.slow = this.isOn('evict-slow-store')
-      ? slowStoreAfter(this.slow, this.info(around, nowUs), nowUs)
+      ? slowStoreAfter(this.slow, this.info(schedulingContext, nowUs), nowUs)
       : null;
   }
 
@@ -182,22 +188,22 @@ export class Picture {
   }
 
   stateOf(record: StoreRecord, nowUs: number): StoreState {
-    return this.book.state(record, nowUs, this.config);
+    return this.storeStats.state(record, nowUs, this.config);
   }
 
   downTimerOf(record: StoreRecord, nowUs: number): DownTimer | null {
-    const leftUs = this.book.leftUntilDown(record, nowUs, this.config);
+    const leftUs = this.storeStats.leftUntilDown(record, nowUs, this.config);
     return leftUs === null ? null : { leftUs, fullUs: this.config.maxStoreDownUs };
   }
 
   private facts(records: readonly StoreRecord[], nowUs: number): ClusterInfo['stores'] {
     const placed = records.filter(({ learners }) => learners !== true);
-    return this.book.facts(placed, this.withoutLeaders, nowUs, this.config);
+    return this.storeStats.facts(placed, this.withoutLeaders, nowUs, this.config);
   }
 
-  info({ scheduler, records, world }: Around, nowUs: number): ClusterInfo {
-    const { config, flow, book } = this;
-    const apart = storesApart(records);
+  info({ scheduler, records, world }: SchedulingContext, nowUs: number): ClusterInfo {
+    const { config, flow, storeStats } = this;
+    const apart = learnerOnlyStores(records);
     const stores = this.facts(records, nowUs);
     const rows = world.regions.table.all();
     const leaving = stores.filter((each) => each.leaving).map(({ store }) => store);
@@ -223,11 +229,11 @@ export class Picture {
       operators: scheduler.operators(),
       flow: (region) => flow.of(region),
       busy: (region, priority) => scheduler.isBusy(region, priority),
-      mayChange: (kind, store, sizeMib) => book.mayChange(kind, record(store), nowUs, config, sizeMib),
+      mayChange: (kind, store, sizeMib) => storeStats.mayChange(kind, record(store), nowUs, config, sizeMib),
       isWeighted: records.some(({ disk, regionWeight = 1 }) => disk !== undefined || regionWeight !== 1),
       score: (store, deltaMib) => {
-        const { sizes, moving } = info.load();
-        const under = moving.get(store) ?? 0;
+        const { sizes, movingMib } = info.load();
+        const under = movingMib.get(store) ?? 0;
         return scoreOf(record(store), (sizes.get(store) ?? 0) - under, deltaMib ?? under, config);
       },
       isLowOnSpace: (store) => {
@@ -237,16 +243,16 @@ export class Picture {
       },
       startedLeftUs: Math.max(0, this.startedUs + splitMergeIntervalUs - nowUs),
       splitLeftUs: (region) => {
-        const at = this.splitUs.get(region);
-        return at === undefined ? 0 : Math.max(0, at + splitMergeIntervalUs - nowUs);
+        const splitAtUs = this.splitUs.get(region);
+        return splitAtUs === undefined ? 0 : Math.max(0, splitAtUs + splitMergeIntervalUs - nowUs);
       },
     };
     return info;
   }
 
-  clone(): Picture {
-    const copy = new Picture(this.given, this.splitBytes, this.placement, this.schedule);
-    copy.book = this.book.clone();
+  clone(): SchedulingState {
+    const copy = new SchedulingState(this.given, this.splitBytes, this.placement, this.schedule);
+    copy.storeStats = this.storeStats.clone();
     copy.flow = this.flow.clone();
     copy.splitUs = new Map(this.splitUs);
     copy.slow = this.slow;
@@ -257,8 +263,8 @@ export class Picture {
   }
 
   /** Returns a new instance for the next PD leader, with the persisted configuration `kept` but no statistics. */
-  anew(kept: Schedule | null): Picture {
-    const next = new Picture(this.given, this.splitBytes, this.placement, kept);
+  restarted(kept: Schedule | null): SchedulingState {
+    const next = new SchedulingState(this.given, this.splitBytes, this.placement, kept);
     next.replicas = this.replicas;
     return next;
   }

@@ -40,16 +40,16 @@ export class RegionStateTable {
 
   /** Returns the index in `row` at which the cells of the peer on `store` begin, and adds the cells if they are missing. */
   peerIn(row: Row, store: StoreId): number {
-    let at = this.ofRegion.length;
-    while (at < row.length && row[at] !== store) at += this.ofPeer.length;
-    if (at === row.length) row.push(store, ...blank(this.ofPeer.length - 1));
-    return at;
+    let index = this.ofRegion.length;
+    while (index < row.length && row[index] !== store) index += this.ofPeer.length;
+    if (index === row.length) row.push(store, ...blank(this.ofPeer.length - 1));
+    return index;
   }
 
   clone(): RegionStateTable {
     const { ofRegion, ofPeer } = this;
-    const copyCell = (value: unknown, at: number): unknown => {
-      const heading = ofRegion[at] ?? ofPeer[(at - ofRegion.length) % ofPeer.length];
+    const copyCell = (value: unknown, index: number): unknown => {
+      const heading = ofRegion[index] ?? ofPeer[(index - ofRegion.length) % ofPeer.length];
       return value === undefined ? value : heading?.copyOf(value);
     };
     const copy = Object.assign(new RegionStateTable(), this);

@@ -5,7 +5,7 @@ import type { KvCheckSecondaryLocksResponse, KvCheckTxnStatusResponse, LockInfo 
 import type { KvBody } from './send.ts';
 
 /** What is being found out about the transaction of a lock. Frozen. */
-export interface Inquiry {
+export interface LockResolution {
   readonly phase: 'status' | 'secondaries' | 'telling';
   /** The lock that was run into; with what its primary's lock says, once that has answered. */
   readonly lock: LockInfo;
@@ -28,7 +28,7 @@ export interface Ask {
 }
 
 export interface Step {
-  readonly inquiry: Inquiry;
+  readonly resolution: LockResolution;
   readonly asks: readonly Ask[];
 }
 
@@ -53,21 +53,32 @@ export function inquire(lock: LockInfo, callerStartTs: Ts, nowTs: Ts): Step {
     rollbackIfNotExist: isTtlExpired(startTs, lock.ttlMs, nowTs),
     resolvesPessimistic: lock.isPessimistic === true,
   };
-  const inquiry: Inquiry = { phase: 'status', lock, keys: [key], left: 1, locked: 0, commitTs: TS_ZERO };
-  return { inquiry, asks: [{ key: primary, body }] };
+  const resolution: LockResolution = {
+    phase: 'status',
+    lock,
+    keys: [key],
+    left: 1,
+    locked: 0,
+    commitTs: TS_ZERO,
+  };
+  return { resolution, asks: [{ key: primary, body }] };
 }
 
 /** Null: the transaction is alive, or nothing is known of it yet. */
-export function onStatus(inquiry: Inquiry, status: KvCheckTxnStatusResponse, nowTs: Ts): Step | null {
+export function onStatus(
+  resolution: LockResolution,
+  status: KvCheckTxnStatusResponse,
+  nowTs: Ts,
+): Step | null {
   const { lock: primary, commitTs, rolledBack } = status;
-  if (commitTs > TS_ZERO || rolledBack) return tellMet(inquiry, commitTs);
+  if (commitTs > TS_ZERO || rolledBack) return tellMet(resolution, commitTs);
   if (primary === null || !primary.asyncCommit || !isTtlExpired(primary.startTs, primary.ttlMs, nowTs))
     return null;
   const { secondaries, startTs, minCommitTs } = primary;
-  const asked: Inquiry = {
-    ...inquiry,
+  const asked: LockResolution = {
+    ...resolution,
     phase: 'secondaries',
-    lock: { ...primary, key: inquiry.lock.key },
+    lock: { ...primary, key: resolution.lock.key },
     left: secondaries.length,
     locked: 0,
     commitTs: minCommitTs,
@@ -77,57 +88,57 @@ export function onStatus(inquiry: Inquiry, status: KvCheckTxnStatusResponse, now
     key,
     body: { kind: 'kv.check-secondary-locks', keys: [key], startTs },
   }));
-  return { inquiry: asked, asks };
+  return { resolution: asked, asks };
 }
 
-export function onSecondary(before: Inquiry, answer: KvCheckSecondaryLocksResponse): Step {
+export function onSecondary(before: LockResolution, answer: KvCheckSecondaryLocksResponse): Step {
   const committed = answer.commitTs > TS_ZERO;
-  const inquiry: Inquiry = {
+  const resolution: LockResolution = {
     ...before,
     left: before.left - 1,
     // A committed one says that all of them were locked.
     locked: before.locked + (committed ? before.lock.secondaries.length : answer.locked),
     commitTs: committed ? answer.commitTs : maxTs(before.commitTs, answer.minCommitTs),
   };
-  return inquiry.left === 0 ? decide(inquiry) : { inquiry, asks: [] };
+  return resolution.left === 0 ? decide(resolution) : { resolution, asks: [] };
 }
 
 /** A key was told. `left` is 0 when all were. */
-export function onTold(inquiry: Inquiry): Inquiry {
-  return { ...inquiry, left: inquiry.left - 1 };
+export function onKeyResolved(resolution: LockResolution): LockResolution {
+  return { ...resolution, left: resolution.left - 1 };
 }
 
 /** With all of its locks an asynchronous commit is committed; with one missing it never will be. */
-function decide(inquiry: Inquiry): Step {
-  const { primary, secondaries } = inquiry.lock;
-  const all = inquiry.locked >= secondaries.length;
-  return tell(inquiry, all ? inquiry.commitTs : TS_ZERO, [primary, ...secondaries]);
+function decide(resolution: LockResolution): Step {
+  const { primary, secondaries } = resolution.lock;
+  const all = resolution.locked >= secondaries.length;
+  return tell(resolution, all ? resolution.commitTs : TS_ZERO, [primary, ...secondaries]);
 }
 
 /** client-go: txnkv/txnlock/lock_resolver.go, resolveLock and resolvePessimisticLock. */
-function tellMet(inquiry: Inquiry, commitTs: Ts): Step {
-  const { lock, keys, clearsRegion = false } = inquiry;
+function tellMet(resolution: LockResolution, commitTs: Ts): Step {
+  const { lock, keys, clearsRegion = false } = resolution;
   // The status check has removed a pessimistic primary, and client-go leaves it at that.
   if (!clearsRegion || (lock.isPessimistic && lock.key === lock.primary))
-    return tell(inquiry, commitTs, keys);
+    return tell(resolution, commitTs, keys);
   const isOneEnough = lock.isPessimistic === true || keys.length >= RESOLVE_LITE_KEYS;
-  return tell(inquiry, commitTs, isOneEnough ? [lock.key] : keys, { wholeRegion: true });
+  return tell(resolution, commitTs, isOneEnough ? [lock.key] : keys, { wholeRegion: true });
 }
 
 function tell(
-  inquiry: Inquiry,
+  resolution: LockResolution,
   commitTs: Ts,
   keys: readonly string[],
   scope: { wholeRegion?: true } = {},
 ): Step {
-  const { startTs, isPessimistic } = inquiry.lock;
+  const { startTs, isPessimistic } = resolution.lock;
   // The transaction of a pessimistic lock may prewrite that key yet, and then only its primary decides.
   const bodyOf = (key: string): KvBody =>
     isPessimistic
       ? { kind: 'kv.pessimistic-rollback', startTs, keys: [key], ...scope }
       : { kind: 'kv.resolve-lock', startTs, commitTs, keys: [key], ...scope };
   return {
-    inquiry: { ...inquiry, phase: 'telling', keys, left: keys.length, commitTs },
+    resolution: { ...resolution, phase: 'telling', keys, left: keys.length, commitTs },
     asks: keys.map((key) => ({ key, body: bodyOf(key) })),
   };
 }

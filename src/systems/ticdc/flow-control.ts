@@ -2,7 +2,7 @@ import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import type { CdcWindowUpdate } from '../tikv/msg.ts';
 import type { CaptureContext } from './capture-context.ts';
 
-interface Taken {
+interface ConsumedBytes {
   readonly from: ProcessId;
   readonly bytes: number;
 }
@@ -11,8 +11,8 @@ interface Taken {
  * Flow control for event streams. It counts the bytes consumed on each stream, and sends a window update once they reach half a window, as
  * HTTP/2 does. A stalled capture sends no updates, so the store stops sending.
  */
-export class Intake {
-  private taken = new Map<string, Taken>();
+export class StreamFlowControl {
+  private taken = new Map<string, ConsumedBytes>();
 
   /** Counts consumed bytes. `stream` is the changefeed if it has a dedicated stream, or undefined for the shared stream. */
   take(from: ProcessId, bytes: number, stream: ChangefeedId | undefined, context: CaptureContext): void {
@@ -35,8 +35,8 @@ export class Intake {
     for (const [name, taken] of this.taken) if (taken.from === from) this.taken.delete(name);
   }
 
-  clone(): Intake {
-    const copy = new Intake();
+  clone(): StreamFlowControl {
+    const copy = new StreamFlowControl();
     copy.taken = new Map(this.taken);
     return copy;
   }

@@ -196,10 +196,10 @@ export function scopeCoversChange(
   scope: ChangefeedScope,
   userKey: string,
   ts: number,
-  owed: ReplicatedTables,
+  replicated: ReplicatedTables,
 ): boolean {
   return (
-    owed.row(scope.changefeed, userKey, ts) ??
+    replicated.row(scope.changefeed, userKey, ts) ??
     (coversAllKeys(scope) || rangeContains(scope, encodeRawKey(userKey)))
   );
 }

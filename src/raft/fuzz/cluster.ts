@@ -7,7 +7,7 @@ import type { FuzzPeer } from './world.ts';
 const NETWORK_MAX = 200;
 
 /** The peers of a history, the network between them, and the oracle that observes both. */
-export class Stage {
+export class FuzzCluster {
   readonly rng: Rng;
   readonly oracle: Oracle;
   readonly peers: FuzzPeer[] = [];
@@ -69,7 +69,7 @@ export class Stage {
   }
 
   /** Drops all messages in flight. */
-  silence(): void {
+  dropAllMessages(): void {
     this.network = [];
   }
 
@@ -81,8 +81,8 @@ export class Stage {
   }
 
   /** Delivers the messages now, except those that the partition blocks. */
-  handAll(messages: readonly Message[]): void {
-    for (const m of messages) this.hand(m);
+  deliverAll(messages: readonly Message[]): void {
+    for (const m of messages) this.deliver(m);
   }
 
   /** Starts a read on the peer. Its context is the highest commit index so far, which the read index must reach. */
@@ -115,10 +115,10 @@ export class Stage {
   }
 
   /** Does one piece of the peer's pending work, chosen at random. */
-  workOf(peer: FuzzPeer): void {
+  doOneTask(peer: FuzzPeer): void {
     peer.makeSnapshot();
     // Disk reads are slow, so one completes only now and then.
-    if (!peer.readsStand && this.zoneRng?.chance(1, 6) === true) peer.processFetch();
+    if (!peer.fetchesBlocked && this.zoneRng?.chance(1, 6) === true) peer.processFetch();
     switch (this.rng.below(4)) {
       case 0:
         if (peer.inbox.length > 0) {
@@ -156,7 +156,7 @@ export class Stage {
       while (peer.inbox.length > 0) peer.processInbox();
       this.observe(peer);
     }
-    if (!peer.readsStand && this.zoneRng?.chance(1, 3) === true) peer.processFetch();
+    if (!peer.fetchesBlocked && this.zoneRng?.chance(1, 3) === true) peer.processFetch();
   }
 
   private post(sender: PeerId, messages: readonly Message[]): void {
@@ -177,18 +177,18 @@ export class Stage {
     const { rng, network } = this;
     if (network.length === 0) return;
     // Usually pick near the front, so that messages are reordered but most stay roughly in order.
-    const at = rng.chance(3, 4) ? rng.below(Math.min(3, network.length)) : rng.below(network.length);
-    const m = network[at] as Message;
-    const fate = rng.below(20);
-    if (fate !== 0) network.splice(at, 1);
-    if (fate !== 1) this.hand(m);
+    const index = rng.chance(3, 4) ? rng.below(Math.min(3, network.length)) : rng.below(network.length);
+    const m = network[index] as Message;
+    const outcome = rng.below(20);
+    if (outcome !== 0) network.splice(index, 1);
+    if (outcome !== 1) this.deliver(m);
   }
 
-  private hand(m: Message): void {
+  private deliver(m: Message): void {
     const to = this.peers[m.to - 1];
     if (to === undefined || this.groups[this.agents.get(m) ?? m.from] !== this.groups[m.to]) return;
     to.raw.step(m);
-    this.oracle.observeHanded(m);
+    this.oracle.observeDelivered(m);
     this.observe(to);
   }
 
@@ -201,17 +201,17 @@ export class Stage {
     }
     const network = this.network;
     this.network = [];
-    for (const m of network) this.hand(m);
+    for (const m of network) this.deliver(m);
     for (const peer of this.peers) this.settle(peer);
   }
 
   /** Runs `steps` random steps of pending work and message delivery, without new proposals or ticks. */
-  muddle(steps: number): void {
+  randomSteps(steps: number): void {
     for (let i = 0; i < steps; i++) {
       if (this.rng.chance(1, 2)) this.deliverOne();
       else {
         const peer = this.pick();
-        this.workOf(peer);
+        this.doOneTask(peer);
         this.observe(peer);
       }
     }

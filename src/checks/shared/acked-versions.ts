@@ -26,19 +26,19 @@ export class AckedVersions {
   /** By request id: the value of each write whose outcome is not known yet. */
   private begun = new InFlightMap<number, string | null>();
 
-  /** The number of the last trace record observed. `news` lists the key versions that this record showed to have been applied. */
+  /** The number of the last trace record observed. `pending` lists the key versions that this record showed to have been applied. */
   private newest = -1;
-  private news: readonly { readonly key: number; readonly version: AckedVersion }[] = SHARED_EMPTY_LIST;
+  private pending: readonly { readonly key: number; readonly version: AckedVersion }[] = SHARED_EMPTY_LIST;
 
   /** Call with each trace record. Several checks may pass the same record: each gets the same versions, and the work is done once. */
-  observe(record: TraceRecord, basis: SharedCheckState, visit: VersionVisitor): void {
-    if (record.n !== this.newest) this.take(record, basis);
-    for (const { key, version } of this.news) visit(key, version);
+  observe(record: TraceRecord, shared: SharedCheckState, visit: VersionVisitor): void {
+    if (record.n !== this.newest) this.take(record, shared);
+    for (const { key, version } of this.pending) visit(key, version);
   }
 
   private take(record: TraceRecord, { keys, writes }: SharedCheckState): void {
     this.newest = record.n;
-    this.news = SHARED_EMPTY_LIST;
+    this.pending = SHARED_EMPTY_LIST;
     writes.observe(record, (write) => {
       if (write.cluster === 'upstream')
         this.tookEffect(keys.idOf(write.key), { ts: write.ts, value: write.value });
@@ -78,7 +78,7 @@ export class AckedVersions {
   }
 
   private tookEffect(key: number, version: AckedVersion): void {
-    this.news = appendedTo(this.news, { key, version });
+    this.pending = appendedTo(this.pending, { key, version });
     if (version.ts > this.floorOf(key).ts) this.unacked.set(key, [...this.newerOf(key), version]);
   }
 

@@ -46,7 +46,8 @@ export class PeerLog extends SameTermRanges {
     const writing = this.between(Math.max(index, this.saved) + 1, this.last);
     this.reset(index, term);
     this.saved = index;
-    for (const run of writing) for (let at = run.start; at <= run.end; at++) this.appended(at, [run.term]);
+    for (const run of writing)
+      for (let position = run.start; position <= run.end; position++) this.appended(position, [run.term]);
     replaced?.log.snapshotApplied(index, term);
     this.replaced = replaced ?? this.replaced;
   }
