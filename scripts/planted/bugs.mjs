@@ -63,7 +63,7 @@ export const BUGS = [
     id: 10,
     words: 'a sink’s checkpoint ignores rows under way',
     file: 'src/systems/ticdc/sinks/server-sink.ts',
-    right: 'this.underWay[0] ?? this.rows[0]',
+    right: 'this.inFlightRows[0] ?? this.rows[0]',
     wrong: 'this.rows[0]',
   },
   {

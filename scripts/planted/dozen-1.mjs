@@ -57,9 +57,9 @@ export const DOZEN_1 = [
     id: 103,
     words: 'a new PD leader goes on with the ids that it has in memory',
     file: 'src/systems/pd/actor.ts',
-    right: 'this.service = this.service.anew(this.disk);',
+    right: 'this.service = this.service.restarted(this.disk);',
     wrong:
-      'const { ids } = this.service.state;\n    this.service = this.service.anew(this.disk);\n    this.service.state.ids = ids;',
+      'const { ids } = this.service.state;\n    this.service = this.service.restarted(this.disk);\n    this.service.state.ids = ids;',
     source: 'tikv/pd#3305',
     witness: [
       'run',
@@ -181,7 +181,7 @@ export const DOZEN_1 = [
     id: 109,
     words: 'a sink that is rebuilt after an error does not send the failed rows again',
     file: 'src/systems/ticdc/sinks/server-sink.ts',
-    right: 'this.request = new ServerRequest(this.server);\n    this.takeBack();',
+    right: 'this.request = new ServerRequest(this.server);\n    this.requeue();',
     wrong: 'this.request = new ServerRequest(this.server);',
     source: 'pingcap/tiflow#895',
     witness: [

@@ -226,8 +226,8 @@ export const DOZEN_3 = [
     id: 309,
     words: 'the rows of a failed request go to the back of the queue',
     file: 'src/systems/ticdc/sinks/server-sink.ts',
-    right: 'this.rows = [...this.underWay, ...this.rows];',
-    wrong: 'this.rows = [...this.rows, ...this.underWay];',
+    right: 'this.rows = [...this.inFlightRows, ...this.rows];',
+    wrong: 'this.rows = [...this.rows, ...this.inFlightRows];',
     source: 'pingcap/tiflow#11935',
     witness: [
       'run',
