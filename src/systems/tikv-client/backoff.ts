@@ -4,8 +4,8 @@ import type { ClientConfig } from '../../model/config.ts';
 import { US_PER_MS } from '../../model/time.ts';
 
 /**
- * Kinds of waiting before a retry (client-go: config/retry/config.go). Each operation counts each kind on its own: the
- * n-th wait of a kind is `min(cap, base · 2ⁿ)`; with equal jitter half of it is fixed and half is drawn.
+ * The kinds of backoff before a retry (client-go: config/retry/config.go). Each operation counts each kind separately: the n-th wait of a
+ * kind is `min(cap, base · 2ⁿ)`. With equal jitter, half of the wait is fixed and half is random.
  */
 export const BACKOFFS = [
   'regionMiss',
@@ -40,7 +40,7 @@ function policyOf(kind: Backoff, config: ClientConfig): Policy {
     case 'maxTimestampNotSynced':
       return { baseUs, capUs, jitter: 'none' };
     case 'staleCommand':
-      // 2 → 1000 ms where the others end at 500.
+      // From 2 ms up to 1000 ms, whereas the kinds above are capped at 500 ms.
       return { baseUs, capUs: capUs * 2, jitter: 'none' };
     case 'serverBusy':
       return jittered(2_000, 10_000);
@@ -49,14 +49,14 @@ function policyOf(kind: Backoff, config: ClientConfig): Policy {
     case 'txnLock':
       return jittered(100, 3_000);
     case 'txnLockFast':
-      // client-go: kv/variables.go. It is about as long as a commit, which fast timers do not shorten.
+      // The base is about the duration of a commit, so fast timers do not shorten it (client-go: kv/variables.go).
       return { ...jittered(100, 3_000), baseUs: 10 * US_PER_MS };
     case 'pdRpc':
       return jittered(500, 3_000);
   }
 }
 
-/** How long to wait, µs; `before` is how often this operation has waited for this kind already. */
+/** Returns the backoff time in µs. `before` is the number of this operation's earlier backoffs of this kind. */
 export function backoffUs(kind: Backoff, before: number, config: ClientConfig, rng: Rng): number {
   assert(before >= 0, `backoff count ${before}`);
   const { baseUs, capUs, jitter } = policyOf(kind, config);

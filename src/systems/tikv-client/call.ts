@@ -8,33 +8,33 @@ import type { Backoff } from './backoff.ts';
 const NO_EPOCH: RegionEpoch = { confVer: 0, version: 0 };
 const NOWHERE: KeyRange = { startKey: '', endKey: '' };
 
-/** Attempts of one call that can be told apart by number; far more than fit into any deadline. */
+/** The number of attempts of one call that get distinct numbers. Far more than fit into any deadline. */
 const ATTEMPTS_PER_CALL = 4_096;
 
-/** What an operation asks of one Region. The core adds route and number, and tries until it is answered. */
+/** An operation's request to one Region. The client adds the route and the call number, and retries until it gets a response. */
 export interface CallSpec {
-  /** The key that decides which Region; encoded. */
+  /** The encoded key that selects the Region. */
   readonly encodedKey: string;
   /** The message without `request`, `call`, `region` and `epoch`, which every attempt fills in. */
   readonly body: Message;
-  /** A lost answer leaves nothing in doubt. */
+  /** True if the request changes nothing, so that a lost response leaves no outcome undetermined. */
   readonly readOnly: boolean;
   /**
-   * All keys it is about, encoded, if more than one: they must be in one Region. Where they are not (any more), the
-   * call is not sent, and its operation makes others in its place (`onScattered`).
+   * All encoded keys of the request, if it has several. If they are not all in one Region, the call is not sent, and its operation replaces
+   * it with others (`onScattered`).
    */
   readonly keys?: readonly string[];
-  /** The operation's own name for it. */
+  /** An id that the operation chooses, to recognise the call. */
   readonly tag: number;
-  /** Sent to this store whoever leads, once, and its answer is the answer; 0: as the routes say. */
+  /** The store to send the call to, once and regardless of the leader; its response is final. 0 to follow the routes. */
   readonly pinned: StoreId;
 }
 
-/** An answer to a call: what its Region had to say, or why it would not. */
+/** The common fields of a store's response to a call. */
 export interface Answer extends Message {
   readonly request: number;
   readonly call: number;
-  /** It will never be carried out. */
+  /** Set if the request failed permanently, so that no retry can succeed. */
   readonly never?: ClientFailure;
 }
 
@@ -47,36 +47,36 @@ export interface Answer extends Message {
  *      ▲  ▲                             │ Region error, time-out, connection lost
  *      │  └────────── at once ──────────┤
  *      │                                ▼
- *      └──────────── wake ────────── backoff ── deadline ──▶ (the operation hears that it was given up)
+ *      └──────────── wake ────────── backoff ── deadline ──▶ (the operation is notified of the failure)
  * ```
  */
 export class Call {
   readonly id: number;
-  /** Index of the caller that it was made for. */
+  /** The index of the caller that made the call. */
   readonly caller: number;
   readonly spec: CallSpec;
   state: 'routing' | 'sent' | 'backoff' = 'routing';
   attempts = 0;
-  /** NotLeader answers with a hint: only the first is followed without waiting. */
+  /** The number of NotLeader errors with a leader hint so far. Only the first hint is followed without a backoff. */
   hints = 0;
-  /** An attempt may have been carried out without an answer (docs/protocols/raw-writes.md#lost-answers). */
+  /** True if an attempt may have been executed although no response arrived (docs/protocols/raw-writes.md#lost-answers). */
   undetermined = false;
-  /** Raised with every backoff: a wake-up for an earlier one is ignored. */
+  /** Incremented at every backoff, so that the timer of an earlier backoff is ignored. */
   wake = 0;
-  /** The attempt under way is its last. */
+  /** True if the current attempt must not be retried. */
   last = false;
-  /** What a host that chooses replicas remembers of the attempts so far. Replaced, never changed. */
+  /** The record of past attempts, kept by a host that chooses replicas. Replaced, never changed in place. */
   tries: object | null = null;
   private waits: number[] = [];
 
-  /** The attempt under way. */
+  /** The store of the current attempt. The fields below also describe that attempt. */
   store: StoreId = 0;
   process: ProcessId = '';
   region: RegionId = 0;
   epoch: RegionEpoch = NO_EPOCH;
   bounds: KeyRange = NOWHERE;
   sentAtUs = 0;
-  /** The time that was left until its caller's deadline when it was sent. */
+  /** The time that remained until the caller's deadline when the attempt was sent. */
   leftUs = 0;
 
   constructor(id: number, caller: number, spec: CallSpec) {
@@ -89,7 +89,7 @@ export class Call {
     return this.spec.encodedKey;
   }
 
-  /** On the wire: this call, this attempt. Answers to earlier attempts are not taken for it. */
+  /** The number that identifies this call and attempt in messages, so that responses to earlier attempts are ignored. */
   get number(): number {
     return this.id * ATTEMPTS_PER_CALL + (this.attempts % ATTEMPTS_PER_CALL);
   }
@@ -125,7 +125,7 @@ export class Call {
   }
 }
 
-/** The call that an answer's number belongs to. */
+/** Returns the id of the call that a response's number belongs to. */
 export function callOfNumber(number: number): number {
   return Math.floor(number / ATTEMPTS_PER_CALL);
 }

@@ -8,16 +8,16 @@ import type { Answer, Call } from './call.ts';
 import type { ClientTimer } from './client.ts';
 import type { Target } from './routes.ts';
 
-/** On whose behalf calls are made: the operation of a thread, a batch of a sink. */
+/** The operation that calls are made for, such as a client thread's operation or a sink's batch. */
 export interface Caller {
   readonly index: number;
-  /** Its number in the trace and in requests, unique in the run. */
+  /** The operation's number in the trace and in requests, unique in the run. */
   readonly request: number;
-  /** Given up after this moment (monotonic µs); Infinity: never. It moves on by the time that a call waits for its answer. */
+  /** The time at which the operation gives up (monotonic µs), or Infinity. It is extended by the time that calls wait for responses. */
   deadlineUs: number;
-  /** Some attempt of some call may have been carried out though no answer came. */
+  /** True if an attempt of one of the calls may have been executed although no response arrived. */
   undetermined: boolean;
-  /** Its calls that are not answered, by id. */
+  /** The ids of the operation's unanswered calls. */
   calls: number[];
 }
 
@@ -26,30 +26,30 @@ export interface Choice {
   readonly fields?: object;
 }
 
-/** The server that a client belongs to: it hears how calls ended. */
+/** The process that owns a client, and is notified of the results of its calls. */
 export interface ClientHost {
   readonly process: ProcessId;
   readonly client: ClientConfig;
-  /** A number that no request of this process had before: late answers to former ones match nothing. */
+  /** Returns an id that no request of this process has had, so that late responses to earlier requests match nothing. */
   nextId(): number;
   callerOf(index: number): Caller;
-  /** True when a second attempt would be another operation. */
+  /** True if the caller's write must not be retried after a lost response, because a retry would be a second operation. */
   onceOnly(caller: Caller): boolean;
   onAnswered(call: Call, answer: Answer, ctx: ActorContext): void;
   onGaveUp(call: Call, error: ClientFailure, ctx: ActorContext): void;
-  /** The keys of the call are not in one Region: it ended without being sent. `range` is that of its first key. */
+  /** Called when a call ends unsent because its keys span several Regions. `range` is that of its first key's Region. */
   onScattered(call: Call, range: KeyRange, ctx: ActorContext): void;
   onTs(caller: number, ts: Ts, ctx: ActorContext): void;
-  /** PD had no timestamp before the caller's deadline. */
+  /** Called when PD has given no timestamp by the caller's deadline. */
   onNoTs(caller: number, ctx: ActorContext): void;
-  /** An attempt failed and another follows. */
+  /** Called when an attempt has failed and is to be retried. */
   onRetry(call: Call, error: ClientFailure, ctx: ActorContext): void;
-  /** Hands `timer` back to the client after `us`. */
+  /** Passes `timer` back to the client after `us` microseconds. */
   wake(us: number, timer: ClientTimer, ctx: ActorContext): void;
-  /** Where the next attempt goes, and with which `fields` in its message; null when no replica is left to try. Absent: to `leader`. */
+  /** Returns the store and extra message fields for the next attempt, or null if no replica is left to try. The default is `leader`. */
   choose?(call: Call, leader: Target, ctx: ActorContext): Choice | null;
-  /** An attempt left for a store. */
+  /** Called when an attempt is sent to a store. */
   onSent?(call: Call, ctx: ActorContext): void;
-  /** True when the call must not be sent now though its route is known: it waits and tries again. */
+  /** True if the call must not be sent now although its route is known. It then backs off and retries. */
   holdsBack?(call: Call): boolean;
 }

@@ -17,7 +17,7 @@ import { Routes } from './routes.ts';
 import type { Target } from './routes.ts';
 import type { KnownStores } from './stores.ts';
 
-/** A backoff is over. */
+/** Fires at the end of a call's backoff. */
 export interface WakeTimer {
   readonly kind: 'client.wake';
   readonly call: number;
@@ -25,8 +25,7 @@ export interface WakeTimer {
 }
 
 /**
- * The calls of one client that are under way: finds Regions through a cache of routes, retries as the real client
- * does, and says how each call ended.
+ * One client's calls in progress. Finds their Regions in the route cache, retries as client-go does, and reports each result to the host.
  */
 export class Calls {
   private routes = new Routes();
@@ -46,7 +45,7 @@ export class Calls {
     return this.open.get(call)?.spec.encodedKey ?? null;
   }
 
-  /** What these calls wait for, or all calls. Those without a route wait for `pd` first. */
+  /** Returns the replies that the given calls, or all calls, wait for. A call without a route waits for `pd` first. */
   awaited(ids: readonly number[] | undefined, pd: Extract<AwaitedReply, { on: 'pd' }>): AwaitedReply[] {
     const calls = ids?.flatMap((id) => this.open.get(id) ?? []) ?? [...this.open.values()];
     return calls.flatMap(({ state, spec, process, region, sentAtUs }): AwaitedReply[] => [
@@ -70,13 +69,13 @@ export class Calls {
     this.attempt(call, host, ctx);
   }
 
-  /** The operation of these calls is over: answers to them are ignored from now on. */
+  /** Drops the calls of an operation that has ended. Their responses are ignored from now on. */
   forget(caller: Caller): void {
     for (const id of caller.calls) this.open.delete(id);
     caller.calls = [];
   }
 
-  /** What was sent is still waited for; what fails from now on is given up instead of tried again. */
+  /** Stops retrying a caller's calls. Attempts in flight are still awaited, and the other calls fail at once. */
   finish(caller: Caller, host: ClientHost, ctx: ActorContext): void {
     for (const id of caller.calls) {
       const call = this.open.get(id);
@@ -86,7 +85,7 @@ export class Calls {
     }
   }
 
-  /** False when it is no answer to an attempt under way. */
+  /** Handles a store's response. Returns false if it matches no attempt in flight. */
   onResponse(
     from: ProcessId,
     response: Answer,
@@ -95,7 +94,7 @@ export class Calls {
     ctx: ActorContext,
   ): boolean {
     const call = this.open.get(callOfNumber(response.call));
-    // The answer to an attempt that was given up: its call was cancelled.
+    // Ignore the response to an attempt that was abandoned, or whose call was cancelled.
     if (call === undefined || call.state !== 'sent' || call.number !== response.call) return false;
     if (call.process !== from && error?.type !== 'StoreNotMatch') return false;
     refundWait(call, host, ctx);
@@ -127,7 +126,7 @@ export class Calls {
     });
   }
 
-  /** Finds what has waited too long. */
+  /** Fails the attempts that have timed out, and the calls that have no route by their deadline. */
   onSweep(host: ClientHost, ctx: ActorContext): void {
     const now = ctx.monotonicUs();
     this.each((call) => {
@@ -138,7 +137,7 @@ export class Calls {
     });
   }
 
-  /** Where a scan for routes has to begin; null when no call waits for one. */
+  /** Returns the smallest key that waits for a route, at which the scan for routes must start, or null if there is none. */
   firstUnrouted(): string | null {
     let first: string | null = null;
     for (const id of this.routing) {
@@ -179,7 +178,7 @@ export class Calls {
     return copy;
   }
 
-  /** The open calls; a call that closes as another is looked at (one operation, several calls) is passed over. */
+  /** Visits the open calls. Skips a call that was closed during the visit of another call of the same operation. */
   private each(look: (call: Call) => void): void {
     for (const call of [...this.open.values()]) if (this.open.get(call.id) !== undefined) look(call);
   }
@@ -201,7 +200,7 @@ export class Calls {
     }
     const choice = this.choose(call, target, host, ctx);
     if (choice === null) {
-      // client-go: internal/locate/replica_selector.go, ReplicaSelectMixedStrategy.next.
+      // No replica is left to try, so reload the route (client-go: internal/locate/replica_selector.go, ReplicaSelectMixedStrategy.next).
       this.routes.forget(region.id, region.epoch);
       this.retry(call, ['failure.no-replica'], 'regionMiss', host, ctx);
       return;
@@ -229,7 +228,7 @@ export class Calls {
     ctx.send(process, choice.fields === undefined ? message : { ...message, ...choice.fields });
   }
 
-  /** Null when no replica is left to try. */
+  /** Returns the store for the next attempt, or null if no replica is left to try. */
   private choose(call: Call, target: Target, host: ClientHost, ctx: ActorContext): Choice | null {
     const { pinned } = call.spec;
     const choice = host.choose ? host.choose(call, target, ctx) : { store: pinned || target.store };
@@ -244,7 +243,7 @@ export class Calls {
     this.onUndetermined(call, error, onRpcFailed(call, this.routes), host, ctx);
   }
 
-  /** The attempt is over, and may have been carried out. */
+  /** Handles an attempt that ended with an unknown outcome: the store may have executed it. */
   private onUndetermined(
     call: Call,
     error: ClientFailure,
@@ -304,8 +303,8 @@ export class Calls {
 }
 
 /**
- * Only sleep uses up the budget of retries, not the wait for an answer (client-go: config/retry/backoff.go). So when an attempt ends,
- * its caller has as much time left as when it was sent. Calls that waited side by side are refunded once.
+ * Extends the caller's deadline by the time that an attempt waited for its response, because only backoffs use up the retry budget
+ * (client-go: config/retry/backoff.go). Waits of concurrent calls are counted once.
  */
 function refundWait({ caller: index, leftUs }: Call, host: ClientHost, ctx: ActorContext): void {
   const caller = host.callerOf(index);
@@ -313,8 +312,8 @@ function refundWait({ caller: index, leftUs }: Call, host: ClientHost, ctx: Acto
 }
 
 /**
- * Nobody tries again: somebody else writes here now, or the store has no timestamps, which client-go leaves to the application
- * (client-go: rawkv/rawkv.go). Who never gives up begins anew by itself.
+ * True if the error is not retried: another writer has taken over, or the store has no timestamps, which client-go leaves to the
+ * application (client-go: rawkv/rawkv.go). For a caller without a deadline, the lack of timestamps is retried.
  */
 function isFinal({ type }: RegionError, { deadlineUs }: Caller): boolean {
   return type === 'Fenced' || (type === 'TsoBatchUsedUp' && deadlineUs !== Infinity);

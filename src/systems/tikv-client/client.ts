@@ -23,14 +23,14 @@ import { TsQueue } from './ts-queue.ts';
 
 export type ClientTimer = WakeTimer | PdTimer;
 
-/** What a store answers to a call: each kind of request has its own answer, all with a place for a Region error. */
+/** A store's response to a call. Each kind of request has its own response type, and all can carry a Region error. */
 interface StoreAnswer extends Answer {
   readonly error: RegionError | null;
 }
 
 /**
- * A client of one TiKV cluster, as client-go is: it finds the Region of a key, tries again as the error demands, and
- * gets timestamps from PD in batches. Workloads, captures and whatever else reads or writes a cluster have one each.
+ * A client of one TiKV cluster, modelled on client-go. It finds a key's Region, retries according to the error, and
+ * gets timestamps from PD in batches. Workloads, captures and all other users of a cluster have one each.
  *
  *     call ──▶ route known? ──▶ store ──▶ answered, or given up at the caller's deadline
  *                 │ no    ▲        │ Region error, time-out, connection lost
@@ -46,12 +46,12 @@ export class TikvClient {
     this.pdLink = new PdLink(new PdDiscovery(pd), config);
   }
 
-  /** Nothing is waited for. */
+  /** True if the client waits for no response and no timestamp. */
   get idle(): boolean {
     return this.calls.size === 0 && this.pdLink.idle && !this.tsQueue.waits;
   }
 
-  /** The member of PD that it talks to. */
+  /** The PD member that the client sends its requests to. */
   get pdMember(): ProcessId {
     return this.pdLink.member;
   }
@@ -60,12 +60,12 @@ export class TikvClient {
     return this.calls.stores;
   }
 
-  /** The encoded key of the oldest call of a caller; null without one. */
+  /** Returns the encoded key of a caller's oldest call, or null if it has none. */
   keyOfCall(caller: Caller): string | null {
     return this.calls.keyOf(caller.calls[0] ?? 0);
   }
 
-  /** What a caller waits for, or all callers. */
+  /** Returns the replies that a caller, or all callers, wait for. */
   awaited(caller?: Caller): AwaitedReply[] {
     const pd = this.pdLink.awaited;
     return [...this.calls.awaited(caller?.calls, pd), ...(this.tsQueue.has(caller?.index) ? [pd] : [])];
@@ -76,30 +76,30 @@ export class TikvClient {
     this.askPd(host, ctx);
   }
 
-  /** Answers to the caller's calls are ignored from now on. */
+  /** Drops the caller's calls. Their responses are ignored from now on. */
   forget(caller: Caller): void {
     this.calls.forget(caller);
   }
 
-  /** No call of the caller is tried again. What was sent is waited for. */
+  /** Stops retrying the caller's calls. Attempts in flight are still awaited. */
   finish(caller: Caller, host: ClientHost, ctx: ActorContext): void {
     this.calls.finish(caller, host, ctx);
   }
 
-  /** `onTs` follows with a timestamp for this caller alone. */
+  /** Requests a timestamp for this caller alone. The host receives it in `onTs`. */
   askTs(caller: number, host: ClientHost, ctx: ActorContext): void {
     this.tsQueue.push(caller);
     this.askPd(host, ctx);
   }
 
-  /** Asks PD to keep what a transaction that began at `startTs` reads, for `ttlUs`. Nobody waits for an answer. */
+  /** Asks PD to keep the GC safe point below `startTs` for `ttlUs`, to protect a transaction's reads. Expects no reply. */
   holdGc(startTs: Ts, ttlUs: number, ctx: ActorContext): void {
     const ts = (startTs - 1) as Ts;
     const hold: UpdateSafePoint = { kind: 'pd.update-safe-point', bytes: 48, service: ctx.self, ts, ttlUs };
     ctx.send(this.pdLink.member, hold);
   }
 
-  /** False when the message is no answer to this client, or is news for the other clients of the process too. */
+  /** Handles a message. Returns false if it is not for this client, or if the process's other clients need it too. */
   receive(from: ProcessId, message: Message, host: ClientHost, ctx: ActorContext): boolean {
     const mine = this.take(from, message, host, ctx);
     if (mine) this.askPd(host, ctx);
@@ -119,7 +119,7 @@ export class TikvClient {
     this.askPd(host, ctx);
   }
 
-  /** Finds what has waited too long. One sweep now and then replaces a timer per request. */
+  /** Times out overdue calls and timestamp requests. A periodic sweep replaces a timer per request. */
   sweep(host: ClientHost, ctx: ActorContext): void {
     const now = ctx.monotonicUs();
     this.checkPd(host, ctx);
@@ -133,7 +133,7 @@ export class TikvClient {
     if (this.pdLink.checkOverdue(host, ctx)) this.onPdFailed('', host, ctx);
   }
 
-  /** Sends whatever is wanted from PD and not under way. */
+  /** Sends the pending timestamp and route requests to PD, unless one of the same kind is in flight. */
   private askPd(host: ClientHost, ctx: ActorContext): void {
     if (this.pdLink.canAskTs && this.tsQueue.waits) this.pdLink.sendTso(this.tsQueue.send(), host, ctx);
     if (!this.pdLink.canScan) return;
@@ -182,7 +182,7 @@ export class TikvClient {
     }
   }
 
-  /** Each caller gets a timestamp of its own, in the order they asked. */
+  /** Distributes a batch of timestamps, one per caller in request order. Returns false if the response matches no call in flight. */
   private onTso(response: TsoResponse, host: ClientHost, ctx: ActorContext): boolean {
     if (!this.pdLink.endTso(response.id)) return false;
     if (response.error !== null) {
@@ -195,7 +195,7 @@ export class TikvClient {
     return true;
   }
 
-  /** Nothing under way will be answered; what was asked for is asked for again. */
+  /** Handles the failure of the current PD member. Its calls in flight are abandoned, and will be sent again. */
   private onPdFailed(leader: ProcessId, host: ClientHost, ctx: ActorContext): void {
     this.tsQueue.failed();
     this.pdLink.onFailed(leader, host, ctx);

@@ -5,7 +5,7 @@ import type { ActorContext } from '../../sim/actor.ts';
 import type { GetMembers } from '../pd/msg.ts';
 import type { ClientHost } from './caller.ts';
 
-/** The pauses between questions; the last one repeats (pd: client/servicediscovery/, updateMemberLoop). */
+/** The pauses between GetMembers requests. The last one repeats (pd: client/servicediscovery/, updateMemberLoop). */
 const PAUSES_MS = [20, 40, 80, 100];
 const GET_MEMBERS: GetMembers = { kind: 'pd.get-members', bytes: 16 };
 
@@ -14,12 +14,12 @@ export interface DiscoveryTimer {
   readonly id: number;
 }
 
-/** Which member of PD a client talks to. When that one fails, the others are asked in turn who leads, while the failed request backs off. */
+/** Tracks PD's leader for a client. If that member fails, asks the others in turn for the leader, while the failed request backs off. */
 export class PdDiscovery {
   leader: ProcessId;
-  /** The leader has failed, and no other has been named since. */
+  /** True if the leader has failed, and no new leader is known yet. */
   isInDoubt = false;
-  /** The timer of the next question; 0 for none. */
+  /** The id of the timer for the next GetMembers request, or 0. */
   private timerId = 0;
   private asked = 0;
 
@@ -39,7 +39,7 @@ export class PdDiscovery {
     this.timerId = 0;
   }
 
-  /** False when `leader` is no news, or no member of this PD. */
+  /** Switches to a new leader. Returns false if `leader` is already the current one, or is not a member of this PD. */
   follow(leader: ProcessId): boolean {
     if (leader === this.leader || !this.members.includes(leader)) return false;
     this.leader = leader;
@@ -47,7 +47,7 @@ export class PdDiscovery {
     return true;
   }
 
-  /** While no request waits, each member is asked only once. */
+  /** Asks the next member for the leader. While no request is waiting, each member is asked only once. */
   onTimer({ id }: DiscoveryTimer, isAwaited: boolean, host: ClientHost, ctx: ActorContext): void {
     if (id !== this.timerId) return;
     this.timerId = 0;

@@ -13,7 +13,7 @@ const REQUEST_BYTES = 48;
 interface Call {
   readonly id: number;
   readonly sentAtUs: number;
-  /** Where the scan begins; '' for a timestamp. */
+  /** The start key of a scan for routes, or '' for a timestamp request. */
   readonly startKey: string;
 }
 
@@ -22,23 +22,28 @@ export type PdTimer =
   | { readonly kind: 'client.pd-retry'; readonly id: number }
   | { readonly kind: 'client.pd-timeout' };
 
-/** pd: client/opt/option.go, defaultPDTimeout. Fast timers do not divide it by ten, since round trips are as long on them. */
+/**
+ * Returns the timeout of a call to PD (pd: client/opt/option.go, defaultPDTimeout). Fast timers do not divide it by ten, since they do not
+ * shorten round trips.
+ */
 export function pdTimeoutUs({ rpcTimeoutUs }: ClientConfig): number {
   return Math.min(3 * US_PER_S, rpcTimeoutUs);
 }
 
-/** The client's two kinds of calls to PD, at most one of each under way; a failed one is made again after a backoff. */
+/**
+ * The client's calls to PD for routes and timestamps. At most one of each kind is in flight, and a failed one is retried after a backoff.
+ */
 export class PdLink {
   private readonly pd: PdDiscovery;
   readonly config: ClientConfig;
   private scan: Call | null = null;
   private tso: Call | null = null;
   private failures = 0;
-  /** The timer that ends the backoff; 0 without one. */
+  /** The id of the timer that ends the backoff, or 0. */
   private retryId = 0;
-  /** It has turned to another member without a backoff, and has no answer yet. */
+  /** True if the client has switched to another member without a backoff, and has no response from it yet. */
   private isRedirected = false;
-  /** The newest timeout that has a timer (monotonic µs). */
+  /** The latest deadline for which a timeout timer was set (monotonic µs). */
   private watchedUs = 0;
 
   constructor(pd: PdDiscovery, config: ClientConfig) {
@@ -46,7 +51,7 @@ export class PdLink {
     this.config = config;
   }
 
-  /** False while PD is being left alone after a failure, or a scan is under way. */
+  /** True if a scan for routes may be sent: none is in flight, and the client is not backing off. */
   get canScan(): boolean {
     return !this.resting && this.scan === null;
   }
@@ -81,14 +86,14 @@ export class PdLink {
     ctx.send(this.pd.leader, message);
   }
 
-  /** `count` consecutive timestamps in one answer. */
+  /** Requests `count` consecutive timestamps in one call. */
   sendTso(count: number, host: ClientHost, ctx: ActorContext): void {
     this.tso = { id: host.nextId(), sentAtUs: ctx.monotonicUs(), startKey: '' };
     const message: TsoRequest = { kind: 'pd.tso-request', bytes: REQUEST_BYTES, id: this.tso.id, count };
     ctx.send(this.pd.leader, message);
   }
 
-  /** Start key of the scan that this answer ends, null when it was given up. */
+  /** Ends the scan with this id and returns its start key. Returns null if that scan was abandoned. */
   endScan(id: number): string | null {
     if (this.scan?.id !== id) return null;
     const { startKey } = this.scan;
@@ -104,12 +109,12 @@ export class PdLink {
     return true;
   }
 
-  /** The member that is asked. */
+  /** The PD member that requests are sent to. */
   get member(): ProcessId {
     return this.pd.leader;
   }
 
-  /** Nothing under way will be answered. `leader` is who leads instead, if the member has said so. */
+  /** Abandons the calls in flight after the current member has failed. `leader` is the new leader if the member named one, else ''. */
   onFailed(leader: ProcessId, host: ClientHost, ctx: ActorContext): void {
     if (!this.pd.follow(leader)) this.pd.onFailed(host, ctx);
     // Two members that each name the other would otherwise be asked in turn without a pause.
@@ -117,13 +122,13 @@ export class PdLink {
     if (!this.idle) this.rest(host, ctx);
   }
 
-  /** PD answered that it cannot. */
+  /** Backs off and looks for the leader, after PD has replied with an error. */
   onRefused(host: ClientHost, ctx: ActorContext): void {
     this.pd.onFailed(host, ctx);
     this.rest(host, ctx);
   }
 
-  /** Another member says who leads. True when the client turns to that one, and gives up what is under way. */
+  /** Handles another member's report of PD's leader. Returns true if the client switches to it, abandoning the calls in flight. */
   onLeaderNamed(leader: ProcessId): boolean {
     const turns = this.pd.isInDoubt && this.pd.follow(leader);
     if (turns) this.startOver();
@@ -135,7 +140,7 @@ export class PdLink {
     else if (timer.kind === 'client.pd-retry' && timer.id === this.retryId) this.retryId = 0;
   }
 
-  /** Sweeps are too far apart for this timeout, so a call that has used up half of it gets a timer. */
+  /** True if a call has timed out. Sweeps are too far apart for this timeout, so a call that has used up half of it gets its own timer. */
   checkOverdue(host: ClientHost, ctx: ActorContext): boolean {
     const timeoutUs = pdTimeoutUs(this.config);
     const dueUs = Math.min(this.scan?.sentAtUs ?? Infinity, this.tso?.sentAtUs ?? Infinity) + timeoutUs;
@@ -169,7 +174,7 @@ export class PdLink {
     this.pd.onAnswered();
   }
 
-  /** A new leader is asked at once. */
+  /** Abandons the calls in flight and clears the backoff, so that a new leader is asked at once. */
   private startOver(): void {
     this.scan = null;
     this.tso = null;

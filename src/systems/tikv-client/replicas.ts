@@ -4,26 +4,26 @@ import type { ReadPolicy } from '../../model/reads.ts';
 import type { ClientFailure } from '../../model/words/clients.ts';
 import type { KvGet } from '../tikv/msg.ts';
 
-/** Which replica a read asks next (client-go: internal/locate/replica_selector.go, nextForReplicaReadMixed). */
+/** Selects the replica for a read's next attempt (client-go: internal/locate/replica_selector.go, nextForReplicaReadMixed). */
 
 /** A replica on a store that is believed to be reachable. */
 export interface Candidate {
   readonly store: StoreId;
   readonly isLearner: boolean;
   readonly isSlow: boolean;
-  /** Its store has the labels that the reader asks for. */
+  /** True if the replica's store has the labels that the reader prefers. */
   readonly isClose: boolean;
 }
 
-/** An attempt of the same read of a key. */
+/** One attempt to read a key. */
 export interface Attempt {
   readonly store: StoreId;
   readonly mode: NonNullable<KvGet['mode']>;
-  /** What came of it, once that is known. */
+  /** The attempt's error, once it has failed. */
   readonly failure?: ClientFailure;
 }
 
-/** Each counts for more than all below it together. */
+/** The weights of a replica's score. Each outweighs all the lower ones together. */
 const NOT_SLOW = 16;
 const LABELS_MATCH = 8;
 const PREFERRED_LEADER = 4;
@@ -31,11 +31,11 @@ const WANTED_ROLE = 2;
 const NOT_ATTEMPTED = 1;
 
 /**
- * Null when every replica has been tried. `leader` is the store that is believed to lead. A stale read goes
+ * Returns the next attempt, or null if every replica was tried. `leader` is the presumed leader's store. A stale read goes
  *
  *     to any replica ──DataIsNotReady──▶ to the leader, as an ordinary read ──▶ to the others, as a follower read
  *
- * and stays a stale read where the leader is out of reach, since no follower would get a read index.
+ * and stays a stale read if the leader is unreachable, since no follower would get a read index.
  */
 export function nextAttempt(
   policy: Pick<ReadPolicy, 'replicaRead' | 'stalenessUs'>,

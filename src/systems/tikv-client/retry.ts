@@ -6,8 +6,8 @@ import type { Call } from './call.ts';
 import type { Routes } from './routes.ts';
 
 /**
- * What a Region error means for the routes and for the next attempt (client-go: internal/locate/region_request.go).
- * Returns the kind of wait, or null to try again at once.
+ * Updates the routes for a Region error (client-go: internal/locate/region_request.go). Returns the kind of backoff before the next
+ * attempt, or null to retry at once.
  */
 export function onRegionError(call: Call, error: RegionError, routes: Routes): Backoff | null {
   switch (error.type) {
@@ -28,7 +28,7 @@ export function onRegionError(call: Call, error: RegionError, routes: Routes): B
       return 'regionMiss';
     case 'StaleCommand':
     case 'ProposalDropped':
-      // There will soon be a new leader: the next replica may be it, or know it.
+      // There will soon be a new leader, and the next replica may be that leader or know it.
       routes.tryNext(call.region, call.store);
       return null;
     case 'DataIsNotReady':
@@ -49,7 +49,7 @@ export function onRegionError(call: Call, error: RegionError, routes: Routes): B
 
 function onNotLeader(call: Call, hint: number, routes: Routes): Backoff | null {
   if (hint !== 0 && hint !== call.store && routes.setLeader(call.region, hint)) {
-    // The followers have not missed their leader yet, or only this client is cut off from it.
+    // The hint is unreachable: either the followers have not noticed the leader's failure yet, or only this client is cut off from it.
     if (!routes.stores.isReachable(hint)) return 'regionScheduling';
     call.hints++;
     // Two stores that each name the other would otherwise be asked in turn without end.
@@ -63,20 +63,20 @@ function onNotLeader(call: Call, hint: number, routes: Routes): Backoff | null {
   return 'regionScheduling';
 }
 
-/** The connection broke, or nothing came in time. Whether a write was carried out is not known. */
+/** Updates the routes after a broken connection or a timeout, and returns the kind of backoff. A write's outcome is then unknown. */
 export function onRpcFailed(call: Call, routes: Routes): Backoff {
   tryElsewhere(call, call.waitsOf('tikvRpc'), routes);
   return 'tikvRpc';
 }
 
-/** Goes round the peers; after a full round the route itself is in doubt. */
+/** Moves the route to the next voter. After all voters were tried, drops the route, which may be outdated. */
 function tryElsewhere(call: Call, before: number, routes: Routes): void {
   const voters = routes.voters(call.region);
   if (voters > 0 && (before + 1) % voters === 0) routes.forget(call.region, call.epoch);
   else routes.tryNext(call.region, call.store);
 }
 
-/** A Region error in full, for a person. */
+/** Converts a Region error, with its details, to a failure for display. */
 export function failureOf(error: RegionError): ClientFailure {
   switch (error.type) {
     case 'NotLeader':

@@ -8,39 +8,41 @@ import type { ActorContext } from '../../sim/actor.ts';
 import type { RegionRoute, ScanRegionsResponse } from '../pd/msg.ts';
 import { KnownStores } from './stores.ts';
 
-/** client-go: internal/locate/region_cache.go, regionCacheTTLSec and regionCacheTTLJitterSec. */
+/**
+ * The TTL of a cached route, and its random extension (client-go: internal/locate/region_cache.go, regionCacheTTLSec and
+ * regionCacheTTLJitterSec).
+ */
 const TTL_S = 600;
 const TTL_JITTER_S = 60;
 
 interface Route extends RegionRoute {
-  /** Monotonic µs; absent while all its stores have been reachable. */
+  /** The route's expiry time (monotonic µs). Absent as long as all its stores have been reachable. */
   readonly expiresAtUs?: number;
 }
 
-/** Where to send a request for a key now. */
+/** The Region and store to which a request for a key is sent. */
 export interface Target {
   readonly region: Region;
   readonly store: StoreId;
 }
 
 /**
- * The client's Region cache. It believes what it was told last; stores correct it by Region errors. Every
- * change names the store or epoch that the failed request used, so that of many requests that fail together
- * only the first changes anything.
+ * The client's Region cache. It trusts the latest information, and the stores' Region errors correct it. Each correction names the store or
+ * epoch that the failed request used, so when many requests fail together, only the first changes the cache.
  */
 export class Routes {
   private table = new RegionTable<Route>();
   stores = new KnownStores();
 
-  /** Region and leader (or, with none known, the first voter); null: ask PD. */
+  /** Returns a key's Region and its leader, or its first voter if no leader is known. Returns null if PD must be asked. */
   locate(encodedKey: string): Target | null {
     const row = this.table.find(encodedKey);
     return row === null ? null : this.targetOf(row);
   }
 
   /**
-   * The same for an attempt that is about to leave. A route with an unreachable store expires even while it is in use: the other replicas
-   * answer, so no error would ever tell the client that PD has replaced that one (client-go#879).
+   * Like `locate`, for an attempt that is about to be sent. A route with an unreachable store expires even while it is in use. The other
+   * replicas respond, so no error would ever reveal that PD has replaced that store's peer (client-go#879).
    */
   use(encodedKey: string, config: ClientConfig, ctx: ActorContext): Target | null {
     const row = this.table.find(encodedKey);
@@ -64,7 +66,9 @@ export class Routes {
     return this.stores.processOf(store) === null ? null : { region, store };
   }
 
-  /** Takes PD's answer in. Of a Region known with this epoch the client has heard of the leader more recently. */
+  /**
+   * Adds PD's routes to the cache. A cached route with the same epoch and a leader is kept, because its leader is more recent than PD's.
+   */
   learn(response: ScanRegionsResponse): void {
     this.stores.learn(response);
     for (const route of response.routes) {
@@ -76,14 +80,16 @@ export class Routes {
     }
   }
 
-  /** After an unsafe recovery, what is cached of a range may be newer than anything that survived. */
+  /**
+   * Drops the cached routes in a range that have a voter on a failed store. After an unsafe recovery they may be newer than any survivor.
+   */
   private forgetLost({ startKey, endKey }: Region, failed: readonly StoreId[]): void {
     for (const { region } of this.table.scan(startKey, endKey, Infinity))
       if (region.peers.some((peer) => isVoter(peer) && failed.includes(peer.storeId)))
         this.table.remove(region.id);
   }
 
-  /** Regions from an EpochNotMatch: their leader is most likely where the answer came from. */
+  /** Adds the Regions from an EpochNotMatch error, assuming that their leaders are on the store that sent it. */
   absorb(regions: readonly Region[], fromStore: StoreId): void {
     for (const region of regions) {
       const known = this.table.byId(region.id);
@@ -92,7 +98,7 @@ export class Routes {
     }
   }
 
-  /** A store says who leads. False when that store has no peer of the Region as we know it. */
+  /** Records a leader hint. Returns false if the cached Region has no peer on that store. */
   setLeader(id: RegionId, leaderStore: StoreId): boolean {
     const row = this.table.byId(id);
     if (row === null || peerOnStore(row.region, leaderStore) === null) return false;
@@ -100,7 +106,7 @@ export class Routes {
     return true;
   }
 
-  /** The store that was tried does not answer, or knows no leader: try the next peer. */
+  /** Moves the route to the next voter, because the store that was tried does not respond or knows no leader. */
   tryNext(id: RegionId, triedStore: StoreId): void {
     const row = this.table.byId(id);
     if (row === null) return;
@@ -119,7 +125,7 @@ export class Routes {
     if (row !== null && sameEpoch(row.region.epoch, usedEpoch)) this.table.remove(id);
   }
 
-  /** Number of voters, for going round them. */
+  /** Returns the number of voters of a cached Region, or 0 if it is not cached. */
   voters(id: RegionId): number {
     return this.table.byId(id)?.region.peers.filter(isVoter).length ?? 0;
   }

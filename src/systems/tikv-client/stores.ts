@@ -11,11 +11,11 @@ import type { ScanRegionsResponse } from '../pd/msg.ts';
 import type { KvHealth } from '../tikv/msg.ts';
 import type { Candidate } from './replicas.ts';
 
-/** client-go: internal/locate/store_cache.go, startHealthCheckLoop. */
+/** The interval between health checks of an unreachable store (client-go: internal/locate/store_cache.go, startHealthCheckLoop). */
 const PROBE_US = US_PER_S;
 const PROBE: KvHealth = { kind: 'kv.health', bytes: 16 };
 
-/** Frozen. */
+/** The client's record of one store. Immutable. */
 interface KnownStore {
   readonly process: ProcessId;
   readonly labels: Labels;
@@ -23,12 +23,12 @@ interface KnownStore {
 }
 
 /**
- * What a client knows of stores: their addresses and labels from PD, and from its own calls which of them answer. One failed call takes a
- * store out of use for all Regions and all callers, so that its silence costs one timeout and not one for each Region (tidb#34906).
+ * The client's store cache: addresses and labels from PD, and reachability from its own calls. One failed call takes a store out of use for
+ * all Regions and callers, so an unresponsive store costs one timeout instead of one per Region (tidb#34906).
  */
 export class KnownStores {
   private stores = new Map<StoreId, KnownStore>();
-  /** When each unreachable store was last probed (monotonic µs). */
+  /** By unreachable store, the time of its last health check (monotonic µs). */
   private unreachable = new Map<StoreId, number>();
 
   learn({ stores }: ScanRegionsResponse): void {
@@ -36,7 +36,7 @@ export class KnownStores {
       this.stores.set(store, { slowUntilUs: 0, ...this.stores.get(store), process, labels });
   }
 
-  /** Null for a store that PD has not named. */
+  /** Returns a store's process, or null if PD has not reported the store. */
   processOf(store: StoreId): ProcessId | null {
     return this.stores.get(store)?.process ?? null;
   }
@@ -49,7 +49,10 @@ export class KnownStores {
     return this.unreachable.size === 0 || peers.every(({ storeId }) => this.isReachable(storeId));
   }
 
-  /** The voters take turns in place of an unreachable leader: one of them leads by now, or knows who does. Null if none is reachable. */
+  /**
+   * Returns a reachable voter, in rotation, to try instead of an unreachable leader; null if there is none. It may be or know the new
+   * leader.
+   */
   standIn({ peers }: Region, turn: number): StoreId | null {
     const voters = peers.filter(
       (peer) => isVoter(peer) && this.stores.has(peer.storeId) && this.isReachable(peer.storeId),
@@ -57,7 +60,7 @@ export class KnownStores {
     return voters[turn % voters.length]?.storeId ?? null;
   }
 
-  /** The replicas that a reader may ask. TiFlash serves no point reads. */
+  /** Returns the reachable replicas that can serve a read. TiFlash is excluded, as it serves no point reads. */
   candidates({ peers }: Region, wanted: Labels, nowUs: number): Candidate[] {
     return peers.flatMap((peer) => {
       const known = this.stores.get(peer.storeId);
@@ -67,7 +70,7 @@ export class KnownStores {
     });
   }
 
-  /** A call got no answer. The store is left out until it answers a probe, and after that counts as slow for the rest of `slowUs`. */
+  /** Marks a store unreachable after a failed call, until it answers a health check. It also counts as slow for `slowUs` from now. */
   onSilent(store: StoreId, slowUs: number, ctx: ActorContext): void {
     const known = this.stores.get(store);
     if (known === undefined || !this.isReachable(store)) return;
@@ -75,7 +78,9 @@ export class KnownStores {
     this.probe(store, ctx);
   }
 
-  /** Probes go along with calls to the Region, so they end when no route in use has the store any more. */
+  /**
+   * Sends the due health checks to a Region's unreachable stores. Calls trigger this, so the checks stop once no used route has the store.
+   */
   probeDue({ peers }: Region, { backoffRate }: ClientConfig, ctx: ActorContext): void {
     const dueUs = ctx.monotonicUs() - PROBE_US / backoffRate;
     for (const { storeId } of peers)

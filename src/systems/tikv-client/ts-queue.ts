@@ -1,4 +1,4 @@
-/** Callers that wait for a timestamp, by their index, and those that the call under way will give one. */
+/** The indexes of the callers that wait for a timestamp: those not yet sent to PD, and those in the call in flight. */
 export class TsQueue {
   private wanted: number[] = [];
   private underWay: number[] = [];
@@ -7,7 +7,7 @@ export class TsQueue {
     return this.wanted.length > 0;
   }
 
-  /** Whether this caller waits, or any. */
+  /** True if this caller waits for a timestamp. Without an argument, true if any caller does. */
   has(caller?: number): boolean {
     return [...this.wanted, ...this.underWay].some((each) => each === (caller ?? each));
   }
@@ -16,27 +16,27 @@ export class TsQueue {
     this.wanted.push(caller);
   }
 
-  /** All that wait go into one call; how many. */
+  /** Moves all waiting callers into one call, and returns their number. */
   send(): number {
     this.underWay = this.wanted;
     this.wanted = [];
     return this.underWay.length;
   }
 
-  /** The call was answered: who gets a timestamp, in the order they asked. */
+  /** Ends the call in flight, and returns its callers in request order. */
   answered(): readonly number[] {
     const { underWay } = this;
     this.underWay = [];
     return underWay;
   }
 
-  /** The call will not be answered, or was refused: its callers are the first to wait again. */
+  /** Returns the callers of a failed or abandoned call to the front of the queue. */
   failed(): void {
     this.wanted = [...this.underWay, ...this.wanted];
     this.underWay = [];
   }
 
-  /** Takes those out that have waited for too long. */
+  /** Removes and returns the overdue callers, except those in the call in flight. */
   takeOverdue(isOverdue: (caller: number) => boolean): readonly number[] {
     const overdue = this.wanted.filter(isOverdue);
     if (overdue.length > 0) this.wanted = this.wanted.filter((caller) => !overdue.includes(caller));

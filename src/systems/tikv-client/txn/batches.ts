@@ -44,7 +44,10 @@ export function sendBatches(caller: TxnCaller, host: TxnHost, ctx: ActorContext)
   }
 }
 
-/** A batch reaches beyond `range`, the Region of its first key: it was cut before the route was known, or the Region has split since. */
+/**
+ * Splits a batch that extends beyond `range`, the Region of its first key. The batch was formed before the route was known, or before a
+ * split.
+ */
 export function regroup(
   caller: TxnCaller,
   index: number,
@@ -72,7 +75,7 @@ export function sendItem(caller: TxnCaller, index: number, host: TxnHost, ctx: A
   if (body !== null) send(caller, index, item.key, body, host, ctx);
 }
 
-/** Whether this batch is sent as a one-phase commit. */
+/** True if this batch is sent as a one-phase commit. */
 export function isOnePc({ phase, options, mutations }: TxnWork, writes: readonly TxnWrite[]): boolean {
   return phase === 'prewrite' && options.onePc && writes.length === mutations.length;
 }
@@ -81,12 +84,12 @@ function mayBeginBatch({ phase, items, queue, locks }: TxnWork, host: TxnHost, c
   if (queue.length === 0) return false;
   // The first batch has the primary, and its commit decides the transaction (R-TXN-PRIMARY-FIRST).
   if (phase === 'commit' && host.primaryFirst) return items.length === 0;
-  // Whoever meets another lock asks the primary, which must be there by then.
+  // A client that meets any other lock checks the primary, so the primary must be locked first.
   if (phase === 'lock' && locks === 'none') return items.length === 0;
   return !ctx.reaches('txn.commit-concurrency', items.filter(({ state }) => state !== 'done').length);
 }
 
-/** A batch is closed when it reaches the limit. Values count only in prewrites. */
+/** Returns the number of queued keys in the next batch, which ends once it reaches the size limit. Values count only in prewrites. */
 function batchLength({ phase, queue }: TxnWork, ctx: ActorContext): number {
   let bytes = 0;
   for (const [length, write] of queue.entries()) {

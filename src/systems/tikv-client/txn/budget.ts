@@ -5,8 +5,8 @@ import type { TxnCaller, TxnHost } from './host.ts';
 import { workOf } from './send.ts';
 
 /**
- * How long the calls of each phase are retried, as a multiple of the limit `client.op-seconds`. With its 40 s these are client-go's budgets:
- * 30 s for a timestamp, 80 s for a prewrite or a commit, and 40 s for the rest (client-go: txnkv/transaction/2pc.go, times `BackOffWeight`).
+ * The retry budget of each phase, as a multiple of the limit `client.op-seconds`. With its 40 s these are client-go's budgets: 30 s for a
+ * timestamp, 80 s for a prewrite or a commit, and 40 s for the rest (client-go: txnkv/transaction/2pc.go, times `BackOffWeight`).
  */
 const BUDGETS: Readonly<Record<TxnPhase, number>> = {
   ...{ 'start-ts': 0.75, 'for-update-ts': 0.75, 'min-commit-ts': 0.75, 'commit-ts': 0.75 },
@@ -14,14 +14,14 @@ const BUDGETS: Readonly<Record<TxnPhase, number>> = {
   ...{ idle: 1, read: 1, lock: 1, release: 1, rollback: 1, cleanup: 1 },
 };
 
-/** Gives a transaction the whole budget of its present phase. A caller that never gives up keeps having no deadline. */
+/** Gives a transaction the whole budget of its current phase. A caller that never gives up keeps having no deadline. */
 export function renewBudget(caller: TxnCaller, ctx: ActorContext): void {
   if (caller.deadlineUs === Infinity) return;
   const seconds = BUDGETS[workOf(caller).phase] * ctx.limit('client.op-seconds');
   caller.deadlineUs = ctx.monotonicUs() + seconds * US_PER_S;
 }
 
-/** Asks PD for the timestamp that the transaction's present phase waits for. */
+/** Asks PD for the timestamp that the transaction's current phase waits for. */
 export function askTs(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
   renewBudget(caller, ctx);
   host.askTs(caller, ctx);

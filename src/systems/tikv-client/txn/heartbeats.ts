@@ -3,7 +3,7 @@ import type { TxnCaller, TxnHost } from './host.ts';
 import { ageMs, send, workOf } from './send.ts';
 import type { TxnWork } from './work.ts';
 
-/** A transaction that takes long renews its primary lock, so that others do not take it for dead. */
+/** A long transaction sends heartbeats that extend its primary lock's TTL, so that other clients do not roll it back. */
 
 const DECIDED: readonly TxnWork['phase'][] = ['secondaries', 'release', 'rollback', 'cleanup'];
 
@@ -23,7 +23,7 @@ export function heartBeat(caller: TxnCaller, host: TxnHost, ctx: ActorContext): 
   const primary = work.mutations[0]?.key ?? '';
   const isPessimistic = work.forUpdateTs !== undefined;
   if (!isPessimistic && work.phase === 'prewrite' && work.items[0]?.state !== 'done') return;
-  // One at a time, as in client-go: they would queue at a slow store, ahead of the commit.
+  // Only one heartbeat is in flight, as in client-go. More would queue at a slow store, ahead of the commit.
   if (work.isBeating) return;
   caller.work = { ...workOf(caller), isBeating: true } satisfies TxnWork;
   ctx.sometimes('txn.lock-ttl-extended');

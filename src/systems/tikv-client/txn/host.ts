@@ -7,44 +7,44 @@ import type { Mutation } from '../../tikv/msg.ts';
 import type { CallSpec } from '../call.ts';
 import type { Caller } from '../caller.ts';
 
-/** How an operation ended: with its effect, certainly without, or it is not known. */
+/** An operation's outcome: it took effect, it certainly did not, or that is unknown. */
 export type Ending = 'acked' | 'failed' | 'unknown';
 
-/** How a transaction is carried out. Frozen. */
+/** Describes how to run a transaction. Immutable. */
 export interface TxnPlan {
-  /** Read before anything is written: as of its start, or under a lock if it is pessimistic. */
+  /** The keys to read before any write: as of the start ts or, in a pessimistic transaction, under locks. */
   readonly reads: readonly string[];
-  /** Where each statement's keys end in `reads`. Absent: one statement has them all. */
+  /** The position in `reads` at which each statement's keys end. If absent, one statement reads them all. */
   readonly statements?: readonly number[];
-  /** Of a transaction that an application drives statement by statement: what follows those. It is never tried again. */
+  /** For an interactive transaction, which is never retried: the step after the statements so far. */
   readonly ending?: 'open' | 'commit' | 'rollback';
-  /** Absent: optimistic. */
+  /** The transaction mode, optimistic by default. */
   readonly mode?: TxnMode | undefined;
   readonly onePc?: boolean | undefined;
-  /** How long the locks of an optimistic one are left alone at least, ms. Its size and its heartbeats lengthen that. */
+  /** The minimum TTL of an optimistic transaction's locks, in ms. A large size and heartbeats extend it. */
   readonly lockTtlMs: number;
   readonly asyncCommit: boolean;
-  /** Says at half its TTL that it is alive, as client-go does for large transactions only. */
+  /** True to send a heartbeat every half TTL, which client-go does only for large transactions. */
   readonly keepAlive: boolean;
-  /** Id of the cluster that a changefeed has copied it from (txn_source); absent: an application wrote it. */
+  /** The id of the cluster that a changefeed copied the transaction from (txn_source). Absent if an application wrote it. */
   readonly source?: number | undefined;
 }
 
-/** On whose behalf a transaction runs. `work` is how far it is: replaced, never changed. */
+/** The caller that runs a transaction. `work` is the transaction's state, which is replaced and never changed in place. */
 export interface TxnCaller extends Caller {
   work: object | null;
 }
 
-/** A change, and on a downstream cluster the commit ts that it had upstream. */
+/** A mutation and, on a downstream cluster, its upstream commit ts. */
 export type TxnWrite = Mutation & { readonly sourceTs?: Ts };
 
-/** What an answer has brought a transaction: a step forward, more waiting for a pessimistic lock, or another obstacle. */
+/** The effect of a response on a transaction: progress, a further wait for a pessimistic lock, or no progress for another reason. */
 export type Progress = 'made' | 'lock-wait' | 'none';
 
-/** What its client says of a transaction as it goes on. */
+/** An event that a running transaction reports to its host. */
 export type TxnEvent =
   | { readonly type: 'begun'; readonly startTs: Ts }
-  /** Under locks if there is a `forUpdateTs`. */
+  /** Keys were read, under pessimistic locks if there is a `forUpdateTs`. */
   | {
       readonly type: 'read';
       readonly startTs: Ts;
@@ -52,9 +52,9 @@ export type TxnEvent =
       readonly keys: readonly string[];
       readonly values: readonly (string | null)[];
     }
-  /** Its statements are done, and it is still open. */
+  /** The transaction has run its statements and is still open. */
   | { readonly type: 'idle'; readonly startTs: Ts }
-  /** A store has answered something other than a heartbeat. */
+  /** A store has responded to a request other than a heartbeat. */
   | { readonly type: 'answered'; readonly progress: Progress }
   | { readonly type: 'committing'; readonly startTs: Ts; readonly keys: number }
   | { readonly type: 'prewriting'; readonly startTs: Ts }
@@ -65,36 +65,39 @@ export type TxnEvent =
       readonly keys: readonly string[];
       readonly protocol: CommitProtocol;
     }
-  /** It was rolled back because of another transaction, or on request. */
+  /** The transaction was rolled back, because of a conflict or on request. */
   | {
       readonly type: 'conflict';
       readonly startTs: Ts;
       readonly error: ClientFailure;
       readonly isRetried: boolean;
     }
-  /** It was given up. */
+  /** The client gave up on the transaction, which is aborted or has an unknown outcome. */
   | { readonly type: 'aborted' | 'unknown'; readonly startTs: Ts; readonly error: ClientFailure }
   | { readonly type: 'blocked'; readonly key: string; readonly lockTs: Ts }
   | { readonly type: 'resolved'; readonly key: string; readonly lockTs: Ts; readonly commitTs: Ts };
 
-/** What a transaction needs of whoever runs it. */
+/** The services that a transaction needs from the process that runs it. */
 export interface TxnHost {
   readonly client: ClientConfig;
-  /** Only a host with pessimistic plans needs it. */
+  /** The transaction settings. Required only for pessimistic plans. */
   readonly txn?: TxnConfig | undefined;
-  /** The primary is committed before the others (R-TXN-PRIMARY-FIRST). */
+  /** True if the primary is committed before the secondaries (R-TXN-PRIMARY-FIRST). */
   readonly primaryFirst: boolean;
-  /** A statement that was locked with a conflict is repeated with a fresh for-update ts (R-FAIR-FRESH-TS). Only pessimistic plans need it. */
+  /**
+   * True if a statement that was locked with a conflict is repeated with a fresh for-update ts (R-FAIR-FRESH-TS). Only for pessimistic
+   * plans.
+   */
   readonly repeatsWithFreshTs?: boolean;
   planOf(caller: TxnCaller): TxnPlan;
-  /** What to write, given what was read. Nothing: the transaction ends. */
+  /** Returns the writes for the values that were read. With no writes, the transaction ends without a commit. */
   writesOf(caller: TxnCaller, values: readonly (string | null)[]): readonly TxnWrite[];
   call(caller: TxnCaller, spec: CallSpec, ctx: ActorContext): void;
-  /** Cancels the calls under way: none is sent again, and their answers are ignored. */
+  /** Cancels the caller's calls in progress. None is retried, and their responses are ignored. */
   cancel(caller: TxnCaller): void;
   askTs(caller: TxnCaller, ctx: ActorContext): void;
   sleep(caller: TxnCaller, us: number, ctx: ActorContext): void;
-  /** Another caller, which takes over the work of this one and goes on after it has ended; null for a host that must write nothing more. */
+  /** Returns a new caller that takes over this one's state and continues in the background, or null if the host must not write any more. */
   background(caller: TxnCaller, ctx: ActorContext): TxnCaller | null;
   trace(caller: TxnCaller, event: TxnEvent, ctx: ActorContext): void;
   end(caller: TxnCaller, how: Ending, ctx: ActorContext): void;

@@ -5,7 +5,7 @@ import { ageMs } from './send.ts';
 import type { KvBody } from './send.ts';
 import type { Item, TxnWork } from './work.ts';
 
-/** How long the statement may still wait for locks, µs. */
+/** Returns the time in µs for which the statement may still wait for locks. */
 export function lockWaitLeftUs({ waitsSinceUs }: TxnWork, host: TxnHost, ctx: ActorContext): number {
   const nowUs = ctx.monotonicUs();
   return must(host.txn, 'settings of transactions').lockWaitTimeoutUs - (nowUs - (waitsSinceUs ?? nowUs));
@@ -21,7 +21,7 @@ export function lockRequest(work: TxnWork, { writes }: Item, host: TxnHost, ctx:
     ttlMs: work.options.lockTtlMs + ageMs(work, ctx),
     isFirstLock: work.locks === 'none',
     ...(work.isFair && { isFair: true }),
-    // The answer must come before the call times out, or the client would take the store for unreachable.
+    // The response must arrive before the call times out, or the client would mark the store unreachable.
     waitUs: Math.max(0, Math.min(lockWaitLeftUs(work, host, ctx), Math.floor(host.client.rpcTimeoutUs / 2))),
   };
 }

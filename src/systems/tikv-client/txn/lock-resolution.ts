@@ -4,20 +4,22 @@ import { RESOLVE_LITE_KEYS } from '../../../model/txn.ts';
 import type { KvCheckSecondaryLocksResponse, KvCheckTxnStatusResponse, LockInfo } from '../../tikv/msg.ts';
 import type { KvBody } from './send.ts';
 
-/** What is being found out about the transaction of a lock. Frozen. */
+/** The state of resolving another transaction's lock. Immutable. */
 export interface LockResolution {
   readonly phase: 'status' | 'secondaries' | 'telling';
-  /** The lock that was run into; with what its primary's lock says, once that has answered. */
+  /** The encountered lock. For an expired async commit, its fields other than the key are then taken from the primary lock. */
   readonly lock: LockInfo;
-  /** Keys that will be told how the transaction ended. */
+  /** The keys whose locks are resolved once the transaction's outcome is known. */
   readonly keys: readonly string[];
-  /** A writer asks. Its next attempt would meet the next lock, so it has the whole Region cleared. */
+  /** True to resolve the transaction's locks in the whole Region. Writers do so, since their next attempt would meet the next lock. */
   readonly clearsRegion?: boolean;
-  /** Answers that are outstanding. */
+  /** The number of outstanding responses. */
   readonly left: number;
-  /** Of the secondaries that answered: how many are locked. */
+  /** The number of secondaries found locked so far. */
   readonly locked: number;
-  /** The commit ts as far as it is known; TS_ZERO while telling: it is rolled back. */
+  /**
+   * The commit ts as far as it is known. In phase `telling`, which resolves the locks, TS_ZERO means that the transaction is rolled back.
+   */
   readonly commitTs: Ts;
 }
 
@@ -33,13 +35,13 @@ export interface Step {
 }
 
 /**
- * How a client finds out what became of a transaction whose lock it met (client-go, LockResolver):
+ * Starts to resolve a lock, by checking its transaction's status (client-go, LockResolver):
  *
  *     status ─┬─ alive, or its primary is not there yet ─▶ null
- *             ├─ committed, or rolled back because its time was over ─▶ telling ─▶ every key was told
- *             └─ asynchronous commit whose time is over ─▶ secondaries ─▶ telling
+ *             ├─ committed, or rolled back because its TTL expired ─▶ telling ─▶ every lock is resolved
+ *             └─ async commit whose TTL expired ─▶ secondaries ─▶ telling
  *
- * `callerStartTs`: start ts of a reader, which the transaction is pushed above; TS_ZERO for a writer.
+ * `callerStartTs` is a reader's start ts, above which the transaction's min commit ts is pushed, or TS_ZERO for a writer.
  */
 export function inquire(lock: LockInfo, callerStartTs: Ts, nowTs: Ts): Step {
   const { primary, startTs, key } = lock;
@@ -49,7 +51,7 @@ export function inquire(lock: LockInfo, callerStartTs: Ts, nowTs: Ts): Step {
     startTs,
     callerStartTs,
     currentTs: nowTs,
-    // A primary may still be on its way: only a lock whose time is over is rolled back for lack of one.
+    // The primary's prewrite may still be in flight, so a missing primary causes a rollback only if the lock has expired.
     rollbackIfNotExist: isTtlExpired(startTs, lock.ttlMs, nowTs),
     resolvesPessimistic: lock.isPessimistic === true,
   };
@@ -64,7 +66,7 @@ export function inquire(lock: LockInfo, callerStartTs: Ts, nowTs: Ts): Step {
   return { resolution, asks: [{ key: primary, body }] };
 }
 
-/** Null: the transaction is alive, or nothing is known of it yet. */
+/** Returns the next step after a status check, or null if the transaction is alive or its primary is not written yet. */
 export function onStatus(
   resolution: LockResolution,
   status: KvCheckTxnStatusResponse,
@@ -96,29 +98,29 @@ export function onSecondary(before: LockResolution, answer: KvCheckSecondaryLock
   const resolution: LockResolution = {
     ...before,
     left: before.left - 1,
-    // A committed one says that all of them were locked.
+    // A committed secondary proves that all secondaries were locked.
     locked: before.locked + (committed ? before.lock.secondaries.length : answer.locked),
     commitTs: committed ? answer.commitTs : maxTs(before.commitTs, answer.minCommitTs),
   };
   return resolution.left === 0 ? decide(resolution) : { resolution, asks: [] };
 }
 
-/** A key was told. `left` is 0 when all were. */
+/** Counts the response for one resolved key. `left` reaches 0 when all are resolved. */
 export function onKeyResolved(resolution: LockResolution): LockResolution {
   return { ...resolution, left: resolution.left - 1 };
 }
 
-/** With all of its locks an asynchronous commit is committed; with one missing it never will be. */
+/** Decides an async commit: it is committed if all its keys are locked, and is rolled back if one lock is missing. */
 function decide(resolution: LockResolution): Step {
   const { primary, secondaries } = resolution.lock;
   const all = resolution.locked >= secondaries.length;
   return tell(resolution, all ? resolution.commitTs : TS_ZERO, [primary, ...secondaries]);
 }
 
-/** client-go: txnkv/txnlock/lock_resolver.go, resolveLock and resolvePessimisticLock. */
+/** Resolves the encountered locks (client-go: txnkv/txnlock/lock_resolver.go, resolveLock and resolvePessimisticLock). */
 function tellMet(resolution: LockResolution, commitTs: Ts): Step {
   const { lock, keys, clearsRegion = false } = resolution;
-  // The status check has removed a pessimistic primary, and client-go leaves it at that.
+  // The status check has already removed a pessimistic primary lock, and client-go then does not clear the Region.
   if (!clearsRegion || (lock.isPessimistic && lock.key === lock.primary))
     return tell(resolution, commitTs, keys);
   const isOneEnough = lock.isPessimistic === true || keys.length >= RESOLVE_LITE_KEYS;
@@ -132,7 +134,7 @@ function tell(
   scope: { wholeRegion?: true } = {},
 ): Step {
   const { startTs, isPessimistic } = resolution.lock;
-  // The transaction of a pessimistic lock may prewrite that key yet, and then only its primary decides.
+  // A pessimistic lock is removed without a rollback record: its transaction may still prewrite the key, and then only its primary decides.
   const bodyOf = (key: string): KvBody =>
     isPessimistic
       ? { kind: 'kv.pessimistic-rollback', startTs, keys: [key], ...scope }

@@ -11,10 +11,10 @@ import { allDone, withItem } from './work.ts';
 import type { TxnWork } from './work.ts';
 
 /**
- * A statement of a pessimistic transaction locks its keys, and gets their values (client-go: txnkv/transaction/pessimistic.go).
- * It uses the transaction's last ts, as TiDB does for an update by primary key, and takes a fresh one only after a conflict.
+ * A statement of a pessimistic transaction locks its keys and reads their values (client-go: txnkv/transaction/pessimistic.go). It uses the
+ * transaction's last ts, as TiDB does for an update by primary key, and takes a fresh one only after a conflict.
  *
- * With fair locking, a statement on one key has its lock in spite of a conflict, so repeating it takes no second request (client-go:
+ * With fair locking, a single-key statement gets its lock despite a conflict, so repeating it needs no second request (client-go:
  * txnkv/transaction/txn.go, where it is called aggressive locking).
  */
 
@@ -34,7 +34,7 @@ export function beginLocking(
   sendBatches(caller, host, ctx);
 }
 
-/** True when the statement has all its locks. */
+/** Handles a batch of granted locks. Returns true if the statement now has all its locks. */
 export function onLocked(
   caller: TxnCaller,
   index: number,
@@ -66,7 +66,7 @@ export function onLocked(
   return false;
 }
 
-/** A key has a newer version: the statement is repeated for the keys that it still lacks. */
+/** Handles a write conflict: gets a new for-update ts, to repeat the statement for the keys that are not locked yet. */
 export function onLockConflict(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
   const work = workOf(caller);
   const lacking = work.items.flatMap(({ state, writes }) => (state === 'done' ? [] : writes));
@@ -76,7 +76,7 @@ export function onLockConflict(caller: TxnCaller, host: TxnHost, ctx: ActorConte
   askTs(caller, host, ctx);
 }
 
-/** True when the repeated statement has all its locks already. */
+/** Repeats the statement at a new for-update ts. Returns true if it already has all its locks. */
 export function onForUpdateTs(caller: TxnCaller, forUpdateTs: Ts, host: TxnHost, ctx: ActorContext): boolean {
   caller.work = { ...workOf(caller), phase: 'lock', forUpdateTs } satisfies TxnWork;
   renewBudget(caller, ctx);
@@ -95,7 +95,7 @@ export function onForUpdateTs(caller: TxnCaller, forUpdateTs: Ts, host: TxnHost,
   return true;
 }
 
-/** Tells the stores which lock each write relies on, where a fair request has taken it. */
+/** Adds the lock's for-update ts to each write whose key a fair request locked, so that the store can verify that lock. */
 export function withLockTs(writes: readonly TxnWrite[], { mutations }: TxnWork): readonly TxnWrite[] {
   const lockTsOf = new Map(mutations.map(({ key, lockTs }) => [key, lockTs]));
   return writes.map((write) => {

@@ -16,17 +16,17 @@ import { withItem } from './work.ts';
 import type { TxnWork } from './work.ts';
 
 /**
- * What a transaction does about a lock in its way:
+ * Handles the locks that block a transaction:
  *
- *     KeyIsLocked ─▶ inquiry ─┬─ ended, and its keys were told ─▶ try again
- *                             ├─ alive, pushed above this reader's ts ─▶ pass by
+ *     KeyIsLocked ─▶ resolve ─┬─ ended, and its locks are resolved ─▶ try again
+ *                             ├─ alive, pushed above this reader's ts ─▶ bypass the lock
  *                             └─ alive ─▶ sleep, unless it asks for a pessimistic lock ─▶ try again
  */
 
-/** What follows: wait for an answer, try the key again, or there is no time left. */
+/** The next step for a blocked key: wait for a response or timer, retry the key, or give up at the deadline. */
 export type Next = 'wait' | 'retry' | 'late';
 
-/** Deals with the transaction of the first lock. The next attempt meets those of others. */
+/** Starts to resolve the locks of the first lock's transaction. Locks of other transactions are left to the next attempt. */
 export function onObstacle(
   caller: TxnCaller,
   index: number,
@@ -70,7 +70,7 @@ export function onStatus(
     take(caller, index, step, host, ctx);
     return 'wait';
   }
-  // A request for a pessimistic lock waits at the store.
+  // Retry without a backoff, because a request for a pessimistic lock waits at the store.
   if (work.phase === 'lock') return 'retry';
   // TxnNotFound: the primary is not there yet.
   ctx.sometimes('txn.primary-not-there-yet', status.lock === null);
@@ -103,7 +103,7 @@ export function onKeyResolved(caller: TxnCaller, index: number): Next {
   return obstacle.left === 0 ? 'retry' : 'wait';
 }
 
-/** The inquiry goes on: remembers how far it is and sends its requests. */
+/** Stores the new state of a lock's resolution, and sends its requests. */
 function take(
   caller: TxnCaller,
   index: number,
@@ -121,7 +121,7 @@ function take(
   for (const { key, body } of asks) send(caller, index, key, body, host, ctx);
 }
 
-/** Waits before looking at a locked key again, at most until the lock expires. */
+/** Backs off before retrying a locked key, at most until the lock expires. */
 function sleepOnLock(
   caller: TxnCaller,
   index: number,

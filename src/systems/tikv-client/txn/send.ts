@@ -9,14 +9,14 @@ import { KEY_BYTES, totalBytes } from './sizes.ts';
 import { FRESH } from './work.ts';
 import type { TxnWork } from './work.ts';
 
-/** What all parts of a transaction's client do. */
+/** Helpers that all phases of a transaction share, for sending requests and reading its state. */
 
 const REQUEST_BYTES = 64;
 
-/** A request without what the core fills in. */
+/** A request without the routing fields that the client fills in. */
 export type KvBody = Unrouted<KvGet | TxnCommandMessage>;
 
-/** One call to the Region of `key`; `tag` is the item it belongs to. */
+/** Makes one call to the Region of `key`. `tag` is the index of the item that the call belongs to. */
 export function send(
   caller: TxnCaller,
   tag: number,
@@ -40,7 +40,7 @@ export function send(
   host.call(caller, keys.length > 1 ? { ...spec, keys: keys.map(encodeRawKey) } : spec, ctx);
 }
 
-/** Null for a request that can name only one. */
+/** Returns a request's keys, or null for a kind of request that has only one key. */
 function keysOf(body: KvBody): readonly string[] | null {
   if (body.kind === 'kv.prewrite') return body.mutations.map(({ key }) => key);
   return 'keys' in body ? body.keys : null;
@@ -50,7 +50,7 @@ export function ageMs(work: TxnWork, ctx: ActorContext): number {
   return Math.floor((ctx.monotonicUs() - work.startedUs) / 1_000);
 }
 
-/** PD's time now, from the start ts and what has passed since. client-go takes the last TSO that it has seen instead. */
+/** Estimates PD's current timestamp from the start ts and the time elapsed. client-go uses the last TSO that it has seen instead. */
 export function nowTs(work: TxnWork, ctx: ActorContext): Ts {
   return composeTs(physicalMs(work.startTs) + ageMs(work, ctx), 0);
 }

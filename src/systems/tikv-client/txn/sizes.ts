@@ -4,14 +4,14 @@ import type { ActorContext } from '../../../sim/actor.ts';
 import type { Mutation } from '../../tikv/msg.ts';
 import type { TxnPlan } from './host.ts';
 
-/** What follows from the size of a transaction (client-go: txnkv/transaction/2pc.go). */
+/** The commit options that depend on a transaction's size (client-go: txnkv/transaction/2pc.go). */
 
-/** A record key as TiDB encodes it: `t`, the table id, `_r` and the handle. */
+/** The size of a record key as TiDB encodes it: `t`, the table id, `_r` and the handle. */
 export const KEY_BYTES = 19;
 
 const TTL_MS_PER_ROOT_MIB = 6_000;
 const TTL_MAX_MS = 20_000;
-/** `ttl-refreshed-txn-size`. */
+/** The size above which a transaction always sends heartbeats (`ttl-refreshed-txn-size`). */
 const HEARTBEATS_ABOVE_BYTES = 32 * MIB;
 
 export type CommitOptions = Pick<TxnPlan, 'lockTtlMs' | 'asyncCommit' | 'keepAlive'> & {
@@ -27,8 +27,9 @@ export function totalBytes(mutations: readonly Mutation[]): number {
 }
 
 /**
- * A large transaction gets a longer TTL, sends heartbeats unasked, and commits in two phases, since its primary cannot list all its keys.
- * One phase takes a single batch, and whether that has a single Region shows only when it is sent.
+ * Returns the commit options for a transaction's size. A large one gets a longer TTL, always sends heartbeats, and cannot use async commit,
+ * since its primary cannot list all its keys. One-phase commit needs a single batch; whether that is in one Region is known only when it is
+ * sent.
  */
 export function commitOptions(
   plan: Pick<TxnPlan, keyof CommitOptions>,

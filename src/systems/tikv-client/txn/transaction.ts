@@ -23,13 +23,12 @@ import { commitOptions } from './sizes.ts';
 import { allDone, FRESH, readItems, withItem } from './work.ts';
 import type { TxnWork } from './work.ts';
 
-/** A store's answer, without the parts that the core has dealt with. */
+/** A store's response to a transactional request, after the client has handled its Region errors. */
 type KvAnswer = Answer & TxnResponse;
 
 /**
- * A transaction of Percolator, as client-go commits it: statements that read at its start ts or lock, locks of all
- * keys (prewrite), a commit ts, the primary, and then the others, which nobody waits for in the sense that the
- * transaction is committed by then.
+ * Runs a Percolator transaction as client-go does: its statements read at the start ts or lock, then all keys are prewritten, a commit ts
+ * is fetched, and the primary is committed. That decides the transaction, and the secondaries are committed afterwards.
  */
 export const transaction = {
   begin(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
@@ -46,7 +45,7 @@ export const transaction = {
       nextStatement(caller, host, ctx);
   },
 
-  /** The plan of an idle transaction has grown. */
+  /** Continues an idle transaction after its plan was extended. */
   resume(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
     nextStatement(caller, host, ctx);
   },
@@ -80,7 +79,7 @@ export const transaction = {
         else onCommitted(caller, index, host, ctx);
         return;
       case 'kv.rollback-response':
-        // An attempt at a one-phase commit that got no answer may have arrived after a later one had failed.
+        // An unanswered attempt at a one-phase commit may have arrived after a later attempt had failed.
         if (response.keyError?.type === 'Committed' && phase === 'rollback' && workOf(caller).options.onePc)
           endInOnePhase(caller, response.keyError.commitTs, host, ctx);
         else onRolledBack(caller, index, host, ctx);
@@ -221,7 +220,7 @@ function beginCommit(caller: TxnCaller, writes: readonly TxnWrite[], host: TxnHo
   const options = { ...bySize, lockTtlMs, keepAlive };
   const work: TxnWork = { ...before, mutations, options, ttlMs: lockTtlMs + ageMs(before, ctx) };
   if (options.asyncCommit || options.onePc) {
-    // Its commit ts comes from the stores, and must still be above that of whatever has committed by now.
+    // The stores choose the commit ts, which must still be above that of every transaction committed so far.
     caller.work = { ...work, phase: 'min-commit-ts' } satisfies TxnWork;
     askTs(caller, host, ctx);
   } else {
@@ -230,12 +229,12 @@ function beginCommit(caller: TxnCaller, writes: readonly TxnWrite[], host: TxnHo
   }
 }
 
-/** The commit ts will be above `floor`. */
+/** Starts the prewrite phase. The commit ts will be above `floor`. */
 function prewrite(caller: TxnCaller, floor: Ts, host: TxnHost, ctx: ActorContext): void {
   const work = workOf(caller);
   const minCommitTs = (maxTs(floor, work.startTs) + 1) as Ts;
   caller.work = { ...work, minCommitTs, locks: 'prewritten' } satisfies TxnWork;
-  // Answers that an earlier attempt has lost say nothing of this one.
+  // Responses lost before this phase do not make its outcome undetermined.
   caller.undetermined = false;
   host.trace(caller, { type: 'prewriting', startTs: work.startTs }, ctx);
   beginPhase(caller, 'prewrite', host, ctx);
@@ -251,7 +250,7 @@ function onPrewritten(
 ): void {
   const before = workOf(caller);
   if (before.phase !== 'prewrite') return;
-  // An attempt at one phase may have got through before a split divided the batch.
+  // An attempt at a one-phase commit may have succeeded before a Region split divided the batch.
   const { commitTs = before.commitTs } = before.options.onePc ? response : {};
   if (isOnePc(before, must(before.items[index], 'batch').writes)) {
     endInOnePhase(caller, commitTs, host, ctx);
@@ -264,7 +263,7 @@ function onPrewritten(
     sendBatches(caller, host, ctx);
     return;
   }
-  // All locks of an asynchronous commit stand: it is committed, whoever says so first.
+  // An async commit is committed as soon as all its keys are prewritten.
   if (work.options.asyncCommit || commitTs !== TS_ZERO) {
     caller.work = { ...work, commitTs: commitTs === TS_ZERO ? work.minCommitTs : commitTs } satisfies TxnWork;
     tellCommitted(caller, work.options.asyncCommit ? 'async' : 'onePc', host, ctx);
@@ -285,7 +284,7 @@ function endInOnePhase(caller: TxnCaller, commitTs: Ts, host: TxnHost, ctx: Acto
 
 function commit(caller: TxnCaller, commitTs: Ts, host: TxnHost, ctx: ActorContext): void {
   caller.work = { ...workOf(caller), commitTs } satisfies TxnWork;
-  // Only a lost answer to the commit leaves the result of two phases in doubt.
+  // In a two-phase commit, only a lost response to the commit leaves the outcome undetermined.
   caller.undetermined = false;
   beginPhase(caller, 'commit', host, ctx);
 }
@@ -309,7 +308,7 @@ function onCommitError(
 ): void {
   const work = workOf(caller);
   if (work.phase === 'secondaries') {
-    // It is committed: what is wrong with this key now is not this transaction's business any more.
+    // The transaction is already committed, so an error on a secondary is ignored.
     onCommitted(caller, index, host, ctx);
     return;
   }
@@ -325,7 +324,7 @@ function onCommitError(
     return;
   }
   ctx.sometimes('txn.primary-gone-at-commit');
-  // TxnLockNotFound: somebody took it for dead and rolled its primary back.
+  // TxnLockNotFound: another client found the primary lock expired and rolled it back.
   rollback(caller, ['failure.error', error.type], true, host, ctx);
 }
 
@@ -348,8 +347,8 @@ function onKeyError(
   if (phase !== 'read' && phase !== 'prewrite') return;
   if (error.type === 'KeyIsLocked') {
     const { lock, others = [] } = error;
-    // A writer waits only for older transactions, so waits cannot form a cycle. A younger one would commit above this one's start ts
-    // anyway (client-go: txnkv/transaction/prewrite.go).
+    // A writer waits only for older transactions, so waits cannot form a cycle. A younger transaction would commit above this one's start
+    // ts anyway (client-go: txnkv/transaction/prewrite.go).
     if (phase === 'prewrite' && [lock, ...others].some((each) => each.startTs > startTs))
       rollback(caller, ['failure.error', 'WriteConflict'], true, host, ctx);
     else onObstacle(caller, index, [lock, ...others], host, ctx);
@@ -359,7 +358,7 @@ function onKeyError(
     giveUp(caller, ['failure.gc-too-early', error.safePoint], host, ctx);
     return;
   }
-  // The next attempt reads what the other one wrote; a key that exists already will exist then too.
+  // These errors are retried: the next attempt reads the other transaction's write, and so also sees a key that already exists.
   const again = ['WriteConflict', 'AlreadyExist', 'PessimisticLockNotFound'].includes(error.type);
   rollback(caller, ['failure.error', error.type], again, host, ctx);
 }
@@ -372,8 +371,8 @@ function rollback(
   ctx: ActorContext,
 ): void {
   const work = workOf(caller);
-  // Other keys may still wait for a prewrite or a lock's status, and the next attempt would take those answers for its own
-  // (client-go: txnkv/transaction/2pc.go, batchExecutor.process cancels the other batches at the first error).
+  // Other keys may still await a prewrite or a status check, and the next attempt would mistake those responses for its own (client-go:
+  // txnkv/transaction/2pc.go, batchExecutor.process cancels the other batches at the first error).
   host.cancel(caller);
   caller.work = { ...work, error, again } satisfies TxnWork;
   if (work.mutations.length === 0) abort(caller, host, ctx);
@@ -401,7 +400,9 @@ function abort(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
   askTs(caller, host, ctx);
 }
 
-/** Its time is over. Whether it is committed is in doubt once the commit of its primary was sent. */
+/**
+ * Ends a transaction after a timeout or a fatal error. Its outcome is unknown if a request that could have committed it got no response.
+ */
 function giveUp(caller: TxnCaller, error: ClientFailure, host: TxnHost, ctx: ActorContext): void {
   const work = workOf(caller);
   const { phase, startTs } = work;
@@ -416,14 +417,15 @@ function giveUp(caller: TxnCaller, error: ClientFailure, host: TxnHost, ctx: Act
   const how = doubtful && caller.undetermined ? 'unknown' : 'failed';
   ctx.sometimes('txn.outcome-unknown', how === 'unknown');
   host.trace(caller, { type: how === 'unknown' ? 'unknown' : 'aborted', startTs, error }, ctx);
-  // Its locks would block others and hold the resolved ts until they expire (client-go: txnkv/transaction/2pc.go, cleanup).
+  // Roll back in the background, or the locks would block others and hold back the resolved ts until they expire (client-go:
+  // txnkv/transaction/2pc.go, cleanup).
   const mayHoldLocks = work.mutations.length > 0 && (work.locks !== 'none' || work.forUpdateTs !== undefined);
   const cleaner = how === 'failed' && mayHoldLocks ? host.background(caller, ctx) : null;
   if (cleaner !== null) beginPhase(cleaner, 'cleanup', host, ctx);
   host.end(caller, how, ctx);
 }
 
-/** What an obstacle's end, or the lack of one, means for the key. */
+/** Takes the next step for a blocked key: retries it, gives up, or keeps waiting. */
 function follow(caller: TxnCaller, index: number, next: Next, host: TxnHost, ctx: ActorContext): void {
   if (next === 'retry') retryItem(caller, index, host, ctx);
   else if (next === 'late') giveUp(caller, ['failure.error', 'KeyIsLocked'], host, ctx);
@@ -431,7 +433,7 @@ function follow(caller: TxnCaller, index: number, next: Next, host: TxnHost, ctx
 
 /* ---- calls ----------------------------------------------------------------------------------------------------- */
 
-/** Whatever stood in its way is gone, or time has passed: the item's call again. */
+/** Sends an item's request again, after the blocking lock was resolved or a backoff has ended. */
 function retryItem(caller: TxnCaller, index: number, host: TxnHost, ctx: ActorContext): void {
   caller.work = withItem(workOf(caller), index, { state: 'open', obstacle: null });
   sendItem(caller, index, host, ctx);

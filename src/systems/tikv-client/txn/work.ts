@@ -7,19 +7,19 @@ import type { TxnWrite } from './host.ts';
 import type { LockResolution } from './lock-resolution.ts';
 import type { CommitOptions } from './sizes.ts';
 
-/** A key that is being read, or a batch of keys that is being locked, committed or rolled back. Frozen. */
+/** A key that is being read, or a batch of keys that is being locked, committed or rolled back. Immutable. */
 export interface Item {
-  /** Of a batch, the first. */
+  /** The key of a read, or the first key of a batch. */
   readonly key: string;
-  /** Empty for a read. */
+  /** The batch's writes. Empty for a read. */
   readonly writes: readonly TxnWrite[];
   readonly state: 'open' | 'done' | 'blocked' | 'asleep';
-  /** What is being found out about a lock in its way. */
+  /** The resolution of the lock that blocks this item, or null. */
   readonly obstacle: LockResolution | null;
 }
 
 /**
- * How far a transaction is. Replaced, never changed.
+ * The state of a running transaction. Immutable.
  *
  *     start-ts ─▶ read ─▶ prewrite ─▶ commit-ts ─▶ commit (primary) ─▶ secondaries ─▶ end
  *        ▲                   │            ▲            │ CommitTsExpired
@@ -30,47 +30,48 @@ export interface Item {
  * `prewrite`. `cleanup` is the rollback of a transaction that was given up.
  *
  * A pessimistic statement is `lock` in place of `read`, with `for-update-ts` after a conflict. `release` frees the locks of a transaction
- * that has nothing to write. One that an application drives is `idle` between its statements.
+ * that has nothing to write. An interactive transaction is `idle` between its statements.
  */
 export interface TxnWork {
   readonly phase: TxnPhase;
   readonly startTs: Ts;
-  /** When `startTs` came (monotonic µs): what time it is now follows from both. */
+  /** The time at which `startTs` arrived (monotonic µs), used to estimate PD's current time. */
   readonly startedUs: number;
   readonly items: readonly Item[];
-  /** How many of the plan's statements it has begun. */
+  /** The number of the plan's statements that have started. */
   readonly statements: number;
-  /** Of the keys of those statements. */
+  /** The values read for the keys of the started statements. */
   readonly values: readonly (string | null)[];
-  /** Only a pessimistic transaction has one. */
+  /** The for-update ts of a pessimistic transaction. Undefined for an optimistic one. */
   readonly forUpdateTs: Ts | undefined;
-  /** What it may have left at the stores. */
+  /** The kind of locks that the transaction may hold on the stores. */
   readonly locks: 'none' | 'pessimistic' | 'prewritten';
-  /** Its statement locks one key, with fair locking. */
+  /** True if the current statement locks a single key with fair locking. */
   readonly isFair: boolean;
-  /** Since when its statement has waited for a pessimistic lock (monotonic µs). */
+  /** The time since which the current statement has waited for a pessimistic lock (monotonic µs), or null. */
   readonly waitsSinceUs: number | null;
-  /** The first is the primary. Until it commits, a pessimistic transaction has the keys of its statements here. */
+  /** The transaction's mutations, primary first. Until its commit starts, a pessimistic transaction keeps its statements' keys here. */
   readonly mutations: readonly TxnWrite[];
-  /** Those that are in no batch of this phase yet. */
+  /** The mutations that are not yet in a batch of the current phase. */
   readonly queue: readonly TxnWrite[];
   readonly options: CommitOptions;
-  /** The TTL of its locks, which counts from the start ts. */
+  /** The TTL of the transaction's locks, counted from the start ts. */
   readonly ttlMs: number;
   readonly minCommitTs: Ts;
   readonly commitTs: Ts;
-  /** Transactions that will commit after this one's snapshot, or not at all. */
+  /** The start ts of each transaction whose locks reads may ignore, because it will commit after this snapshot or not at all. */
   readonly bypass: readonly Ts[];
-  /** Waits for locks so far. */
+  /** The number of backoffs on locks so far. */
   readonly waits: number;
-  /** Next sign of life to the primary (monotonic µs). */
+  /** The time of the next heartbeat to the primary (monotonic µs). */
   readonly beatUs: number;
-  /** A heartbeat has no answer yet. */
+  /** True if a heartbeat is in flight. */
   readonly isBeating: boolean;
-  /** Why it rolls back, and whether the same is tried again. */
+  /** The reason for the rollback. */
   readonly error: ClientFailure;
+  /** True if the transaction may be retried after the rollback. */
   readonly again: boolean;
-  /** Until when a transaction that was aborted by another one is started again (monotonic µs). */
+  /** The time until which the transaction is restarted after a conflict (monotonic µs). */
   readonly retriesUntilUs: number;
 }
 
@@ -118,7 +119,7 @@ export function allDone(work: TxnWork): boolean {
   return work.queue.length === 0 && work.items.every((item) => item.state === 'done');
 }
 
-/** The locks that a caller has run into; none if its work is no transaction. */
+/** Returns the locks that a caller waits for, or none if it is not running a transaction. */
 export function awaitedLocks(work: Partial<TxnWork> | null): AwaitedReply[] {
   const items = work?.startTs === undefined ? [] : (work.items ?? []);
   const met = items.flatMap(({ state, obstacle }): AwaitedReply[] =>
