@@ -48,7 +48,7 @@ export function applyAdmin(
   }
 }
 
-/** True when the CommitMerge must wait until this store's source peer has applied everything up to it. */
+/** True if the CommitMerge must wait for this store's source peer to apply the PrepareMerge. If so, starts that peer's catch-up. */
 export function blockedOnSource(
   s: Store,
   peer: Peer,

@@ -5,8 +5,8 @@ import type { ActorContext } from '../../../sim/actor.ts';
 import type { Store } from './state.ts';
 
 /**
- * What a store has lately told those who count a majority. It is kept to be shown: no message carries the reason of a refusal, and
- * no decision reads this.
+ * A store's recent replies to quorum requests, such as vote requests. They are kept only for display: no message carries the reason for a
+ * refusal, and no protocol decision reads them.
  */
 
 export interface Question {
@@ -16,7 +16,7 @@ export interface Question {
   readonly term: number;
 }
 
-/** Frozen. */
+/** A store's reply to a quorum request. Immutable. */
 export interface GivenAnswer {
   readonly term: number;
   readonly atUs: number;
@@ -24,7 +24,7 @@ export interface GivenAnswer {
   readonly other: number;
 }
 
-/** An election stays in the frame for so long after its end. */
+/** The time for which an election is still shown after it has ended. */
 export const SHOWN_AFTER_US = US_PER_S;
 
 function keyOf({ what, region, asker }: Question): string {
@@ -48,7 +48,7 @@ export function noteAnswer(
   ctx.trace({ kind: 'quorum.answered', what, region, asker, store: s.storeId, term, reason: refusal, other });
 }
 
-/** For a question that comes again and again: a yes is the rule, and only a change is traced. */
+/** Records the reply to a periodic request. Agreement is the normal case, so only a change of the reply is traced. */
 export function noteRepeatedAnswer(
   s: Store,
   question: Question,
@@ -63,7 +63,7 @@ export function noteRepeatedAnswer(
   else s.answers.set(key, { term: question.term, atUs: ctx.monotonicUs(), refusal, other });
 }
 
-/** No round is open for longer than the longest election timeout, or than CheckLeader takes to come again. */
+/** Drops replies that no open round can need. A round lasts at most the longest election timeout, or until the next CheckLeader. */
 export function forgetOldAnswers(s: Store, nowUs: number): void {
   const { raft, cdc } = s.options.config;
   const roundUs = Math.max(

@@ -20,12 +20,12 @@ import { answerPreTransfer, resumeTransfer } from './transfer.ts';
 import type { ObservedCommand } from './observers.ts';
 import { mayRunAhead } from './unpersisted.ts';
 
-/** Committed entries come off the apply lane. */
+/** Applies committed entries once the apply lane has processed them. */
 export function onApplyWork(s: Store, work: ApplyWork, ctx: ActorContext): void {
   s.applyQueued -= work.entries.length;
   const peer = s.peers.get(work.region);
   if (peer === undefined || peer.id !== work.peer) return;
-  // What a snapshot has overtaken is applied already.
+  // Skip the entries that a snapshot has already covered.
   const known = work.entries.findIndex((entry) => entry.index > peer.appliedIndex);
   ctx.sometimes('raft.apply-overtaken-by-snapshot', known !== 0, peer.region.id);
   const next = known === -1 ? work.entries.length : known;
@@ -34,7 +34,7 @@ export function onApplyWork(s: Store, work: ApplyWork, ctx: ActorContext): void 
   else peer.applying = appendedTo(peer.applying, task);
 }
 
-/** Applies up to a CommitMerge whose source is not ready; the rest waits with the peer. */
+/** Applies entries up to a CommitMerge whose source is not ready. The remaining entries are kept in the peer. */
 export function runApply(s: Store, peer: Peer, tasks: readonly ApplyTask[], ctx: ActorContext): void {
   peer.applying = SHARED_EMPTY_LIST;
   for (const task of tasks) {
@@ -55,7 +55,7 @@ export function runApply(s: Store, peer: Peer, tasks: readonly ApplyTask[], ctx:
   if (peer.awaitedBy !== 0 && peer.mergeState !== null) resumeTarget(s, peer, ctx);
 }
 
-/** The source has applied its PrepareMerge: the target's apply goes on. */
+/** Resumes the merge target's apply, once the source has applied its PrepareMerge. */
 function resumeTarget(s: Store, source: Peer, ctx: ActorContext): void {
   const target = s.peers.get(source.awaitedBy);
   source.awaitedBy = 0;
@@ -64,7 +64,9 @@ function resumeTarget(s: Store, source: Peer, ctx: ActorContext): void {
   runApply(s, target, target.applying, ctx);
 }
 
-/** Entries applied together: told to the trace and the observers at once, answered after that. */
+/**
+ * A batch of entries applied together. It is reported to the trace and the observers first, and the clients get their replies after that.
+ */
 interface Run {
   readonly from: number;
   terms: readonly number[];
@@ -83,7 +85,7 @@ function runFrom(from: number): Run {
   };
 }
 
-/** Returns the position it stopped at: the end, or a CommitMerge that has to wait. */
+/** Applies entries from `start` on, and returns the position where it stopped: the end, or a CommitMerge that must wait. */
 function applyEntries(
   s: Store,
   peer: Peer,
@@ -139,7 +141,7 @@ function applyEntries(
       collectAnswers(peer, entry, null, run);
     } else {
       collectAnswers(peer, entry, null, run);
-      // Observers get the data of the old epoch before they hear of the new one.
+      // Observers get the data of the old epoch before they are notified of the new epoch.
       finishRun(s, peer, run, ctx);
       applyAdmin(s, peer, command, entry.index, ctx);
       if (s.peers.get(peer.region.id) !== peer) return entries.length;
@@ -177,14 +179,14 @@ function applyTxn(s: Store, peer: Peer, command: TxnCommand): void {
   raiseMaxTs(peer, command.ts);
 }
 
-/** Finds the proposal of this entry; earlier ones are stale. */
+/** Collects the reply for this entry's proposal, and a StaleCommand error for every earlier proposal. */
 function collectAnswers(peer: Peer, entry: Entry, error: RegionError | null, run: Run): void {
   const { proposals } = peer;
   let done = 0;
   for (const proposal of proposals) {
     if (proposal.term > entry.term || (proposal.term === entry.term && proposal.index > entry.index)) break;
     const mine = proposal.term === entry.term && proposal.index === entry.index;
-    // A snapshot that has passed a proposal's index does not say which entry was there.
+    // If a snapshot skipped a proposal's index, the peer cannot know which entry was committed there.
     const undetermined = proposal.index < entry.index;
     run.answers = appendedTo(run.answers, {
       proposal,
@@ -221,7 +223,7 @@ function finishRun(s: Store, peer: Peer, run: Run, ctx: ActorContext): void {
   answer(s, peer, run, ctx);
 }
 
-/** R-OBSERVE-BEFORE-ACK off: the clients were answered and their guards are gone. */
+/** Notifies the observers after the clients got their replies and the guards were released. Used only without R-OBSERVE-BEFORE-ACK. */
 export function onLateObservation(s: Store, late: LateObservation, ctx: ActorContext): void {
   for (const observer of s.observers) observer.onApplied(late.region, late.observeId, late.commands, ctx);
 }

@@ -8,9 +8,9 @@ import type { Peer } from './peer.ts';
 import { INIT_TERM } from './state.ts';
 import type { Store } from './state.ts';
 
-/** Follows elections from outside the Raft core, for the trace and the frame. Nothing here changes what a peer does. */
+/** Tracks elections from outside the Raft core, for the trace and the frame. Nothing here changes a peer's behaviour. */
 
-/** The elections with which a cluster starts are nobody's wait, and a large cluster has thousands. */
+/** True for the first elections at cluster start. They are not shown: no request waits for them, and a large cluster has thousands. */
 export function isStarting(term: number, nowUs: number): boolean {
   return term <= INIT_TERM + 1 && nowUs < US_PER_S;
 }
@@ -19,7 +19,9 @@ export function asksForVote({ type }: RaftMessage): boolean {
   return type === 'MsgVote' || type === 'MsgPreVote';
 }
 
-/** A candidate hands out these messages. A pre-candidate that asks again changes neither role nor term, so only they tell. */
+/**
+ * Opens a ballot if a peer's outgoing messages request votes. Only the messages reveal a repeated pre-vote, as role and term stay the same.
+ */
 export function openBallot(peer: Peer, messages: readonly RaftMessage[], ctx: ActorContext): void {
   const request = messages.findLast(asksForVote);
   const sinceUs = ctx.monotonicUs();
@@ -28,7 +30,7 @@ export function openBallot(peer: Peer, messages: readonly RaftMessage[], ctx: Ac
   peer.ballot = { what, term: request.term, sinceUs, ended: null, counted: [] };
 }
 
-/** Its role has changed. A pre-vote that is won needs no end: the vote takes its place. */
+/** Ends the ballot when the peer becomes leader or follower. A successful pre-vote is not ended: the vote's ballot replaces it. */
 export function closeBallot(peer: Peer, ctx: ActorContext): void {
   const { ballot, role } = peer;
   if (ballot?.ended === null && (role === 'leader' || role === 'follower'))
@@ -39,7 +41,7 @@ export function isBallotShown({ ballot }: Peer, nowUs: number): boolean {
   return ballot !== null && (ballot.ended === null || nowUs - ballot.ended.at < SHOWN_AFTER_US);
 }
 
-/** A message reaches a peer that has a ballot. A refusal carries the term of the voter, a yes the term asked for. */
+/** Counts a vote response in the peer's ballot. A rejection carries the voter's term, a granted vote the requested term. */
 export function countVote(peer: Peer, { type, from, term, reject }: RaftMessage, ctx: ActorContext): void {
   const { ballot } = peer;
   if (ballot === null || type !== (ballot.what === 'vote' ? 'MsgVoteResp' : 'MsgPreVoteResp')) return;
@@ -50,7 +52,7 @@ export function countVote(peer: Peer, { type, from, term, reject }: RaftMessage,
   peer.ballot = { ...ballot, counted: [...ballot.counted, vote] };
 }
 
-/** What the peer is about to answer to a request for its vote. */
+/** Records the reply that the peer is about to give to a vote request. */
 export function noteVote(s: Store, peer: Peer, item: RegionRaftMessage, ctx: ActorContext): void {
   const { raft } = peer;
   const refusal = raft.whyNoVote(item.message);
@@ -63,7 +65,7 @@ export function noteVote(s: Store, peer: Peer, item: RegionRaftMessage, ctx: Act
   answerCandidate(s, item, refusal, refusal === null ? 0 : others[refusal], ctx);
 }
 
-/** Does nothing for a message that asks for no vote. */
+/** Records a reply to a vote or pre-vote request. Does nothing for other messages. */
 export function answerCandidate(
   s: Store,
   { region, fromStore: asker, message }: RegionRaftMessage,

@@ -9,7 +9,7 @@ import type { Entry, Payload } from '../../../raft/index.ts';
 import type { Modify, TxnChange } from '../txn-changes.ts';
 import type { Caller } from '../msg.ts';
 
-/** What TiKV writes into the raft log. Frozen; replicas, keyframes and messages share it. */
+/** A command that TiKV writes to the Raft log. Immutable, because replicas, keyframes and messages share it. */
 export type Command =
   | WriteCommand
   | TxnCommand
@@ -21,9 +21,9 @@ export type Command =
   | CompactLogCommand;
 
 interface CommandBase extends Payload {
-  /** Region version the proposer believed in; apply refuses the command under another (not a change of peers). */
+  /** The Region version under which the command was proposed. Apply rejects most commands under another version (see `epoch.ts`). */
   readonly version: number;
-  /** 32-bit hash of the content, made once where it is proposed. */
+  /** A 32-bit hash of the content, computed once by the proposer. */
   readonly digest: number;
 }
 
@@ -34,40 +34,40 @@ export interface WriteCommand extends CommandBase {
   readonly pairs: readonly StoredPair[];
 }
 
-/** What a transaction's command writes, column family by column family. */
+/** The writes of a transaction's command, to any of the column families. */
 export interface TxnCommand extends CommandBase {
   readonly type: 'txn';
   readonly request: number;
-  /** Largest commit ts in it, TS_ZERO without one. */
+  /** The largest commit ts in the command, or TS_ZERO if it commits nothing. */
   readonly ts: Ts;
   readonly modifies: readonly Modify[];
-  /** What that means for each key: for the trace. */
+  /** The command's effect on each key, for the trace. */
   readonly changes: readonly TxnChange[];
-  /** The Region enters a flashback with it, or leaves one. */
+  /** True if the command starts a flashback of the Region, false if it ends one. Absent otherwise. */
   readonly inFlashback?: boolean;
 }
 
-/** A pair as the client gave it and as it is stored. */
+/** A key and value, both as the client sent them and as they are stored. */
 export interface StoredPair {
   readonly key: string;
   readonly value: string | null;
   readonly storageKey: string;
   readonly storageValue: string;
-  /** UNIX second from which the value counts as absent; absent: never. */
+  /** The Unix time in seconds at which the value expires. Absent if it never does. */
   readonly expireS?: number;
 }
 
-/** Admin commands also depend on the peers (TiKV checks confVer for all of them). */
+/** Admin commands also depend on the Region's membership (TiKV checks confVer for all of them). */
 interface AdminBase extends CommandBase {
   readonly confVer: number;
 }
 
-/** The parent keeps the last part (TiKV's `right_derive`). */
+/** Splits a Region. The parent keeps the rightmost part (TiKV's `right_derive`). */
 export interface SplitCommand extends AdminBase {
   readonly type: 'split';
-  /** Encoded, ascending, inside the Region. */
+  /** The encoded split keys in ascending order, all inside the Region. */
   readonly splitKeys: readonly string[];
-  /** One per split key, in key order; peer ids follow the parent's peer order. */
+  /** The ids of the new Regions, one per split key, in key order. Peer ids follow the parent's peer order. */
   readonly children: readonly { readonly regionId: RegionId; readonly peerIds: readonly PeerId[] }[];
 }
 
@@ -75,16 +75,16 @@ export interface PrepareMergeCommand extends AdminBase {
   readonly type: 'prepare-merge';
   /** The target as the source's leader knew it. */
   readonly target: Region;
-  /** Every source peer holds the log up to here. */
+  /** The index up to which every source peer has the log. */
   readonly minIndex: number;
 }
 
 export interface CommitMergeCommand extends AdminBase {
   readonly type: 'commit-merge';
   readonly source: Region;
-  /** Index of the PrepareMerge of this very merge in the source's log (R-MERGE-CATCHUP-BY-INDEX). */
+  /** The index of this merge's PrepareMerge in the source's log (R-MERGE-CATCHUP-BY-INDEX). */
   readonly commit: number;
-  /** The source's entries after what its slowest peer holds, up to `commit`. */
+  /** The source's log entries that its slowest peer may lack, up to `commit`. */
   readonly entries: readonly Entry[];
 }
 
@@ -94,7 +94,7 @@ export interface RollbackMergeCommand extends AdminBase {
   readonly commit: number;
 }
 
-/** One peer added as a learner, made a voter, made a learner, or removed. */
+/** A membership change for one peer: add it as a learner, promote it, demote it, or remove it. */
 export interface PeerChange {
   readonly change: 'add-learner' | 'promote' | 'demote' | 'remove';
   readonly peer: PeerId;
@@ -108,26 +108,26 @@ export interface ChangePeersCommand extends AdminBase {
   readonly changes: readonly PeerChange[];
 }
 
-/** Log up to here may go; depends on no epoch. */
+/** Truncates the Raft log up to an index. Valid under any epoch. */
 export interface CompactLogCommand extends CommandBase {
   readonly type: 'compact-log';
   readonly upTo: number;
 }
 
-/** A stamped write on its way from the storage layer to the log. */
+/** A write with its timestamp, passed from the storage layer to the raftstore to be proposed. */
 export interface PendingWrite extends Caller {
-  /** The atomic command that waits for it; 0: a plain write. */
+  /** The id of the atomic command that waits for this write, or 0 for a plain write. */
   readonly atomic: number;
-  /** Term and version under which it was stamped: its header (R-TERM-CHECK). */
+  /** The term in which the write got its timestamp. With `version`, it forms the request's header (R-TERM-CHECK). */
   readonly term: number;
   readonly version: number;
   readonly command: WriteCommand | TxnCommand;
-  /** The transaction scheduler's task it belongs to; absent for a raw write. */
+  /** The id of the transaction scheduler's task that made the write. Absent for a raw write. */
   readonly task?: number;
   readonly sourceTs: readonly Ts[];
-  /** When it came to the storage layer (monotonic µs). */
+  /** The time at which the write reached the storage layer (monotonic µs). */
   readonly receivedUs: number;
-  /** How often the raftstore had no timestamp for it. */
+  /** The number of times that the raftstore had no timestamp for the write. */
   readonly attempts?: number;
 }
 
@@ -138,10 +138,10 @@ export interface ProposalWork {
   readonly write: PendingWrite;
 }
 
-/** A stamped write that the storage layer's worker hands to the raftstore (docs/protocols/raw-writes.md#steps-of-a-raw-write, S5). */
+/** A timestamped write that the storage layer's worker passes to the raftstore (docs/protocols/raw-writes.md#steps-of-a-raw-write, S5). */
 export interface StorageWork extends ProposalWork {
   readonly kind: 'storage';
-  /** Without R-LOCK-BEFORE-TS the memory lock is taken only now, with this ts; TS_ZERO: it is there already. */
+  /** Without R-LOCK-BEFORE-TS, the ts with which the memory lock is taken only at this step. TS_ZERO if no lock is to be taken here. */
   readonly lateGuardTs: Ts;
 }
 
@@ -280,7 +280,7 @@ export function compactLogCommand(version: number, upTo: number): CompactLogComm
   };
 }
 
-/** The command of an entry, where a membership change has it as its context; null for a new leader's empty entry. */
+/** Returns an entry's command, which a membership change carries as its context. Returns null for a new leader's empty entry. */
 export function commandOf(entry: Entry): Command | null {
   const command = entry.data ?? entry.conf?.context ?? null;
   return command === null ? null : (command as Command);
@@ -292,7 +292,7 @@ export function kindOf(entry: Entry): EntryKind {
   return command?.type === 'txn' ? txnKindOf(command) : (command?.type ?? 'empty');
 }
 
-/** Named by its effect, so a request that resolves a lock is a commit or a rollback. */
+/** Returns the kind of a transaction's entry by its effect, so resolving a lock counts as a commit or a rollback. */
 export function txnKindOf({ changes, modifies, inFlashback }: TxnCommand): EntryKind {
   if (inFlashback !== undefined) return 'flashback';
   for (const { type } of changes) if (type !== 'unlock') return type;
@@ -301,7 +301,7 @@ export function txnKindOf({ changes, modifies, inFlashback }: TxnCommand): Entry
   return changes.length > 0 ? 'unlock' : 'check-txn-status';
 }
 
-/** What the trace says of an entry's content. */
+/** Returns the hash that identifies an entry's content in the trace. */
 export function digestOf(entry: Entry): number {
   return commandOf(entry)?.digest ?? 0;
 }

@@ -10,13 +10,13 @@ import type { Peer } from './peer.ts';
 import { failReads } from './reads.ts';
 import type { Store } from './state.ts';
 
-/** Merged into its neighbour, no member any more, or overtaken by a newer Region that brings its own data. */
+/** The reason why a peer is destroyed: it was merged, removed from its Region, or replaced by the snapshot of a newer Region. */
 export type Gone = 'merged' | 'removed' | 'overtaken';
 
 /**
- * Whether a peer that was removed must stay until it has applied a committed CommitMerge. Without it, the source on this store would find
- * its target gone, and could join a majority that rolls the committed merge back. TiKV queues a peer's destruction behind all its
- * committed entries (`handle_destroy_peer`).
+ * True if a removed peer must be kept until it has applied a committed CommitMerge. Otherwise the source on this store would find its
+ * target gone, and could join a majority that rolls the committed merge back. TiKV queues a peer's destruction behind all its committed
+ * entries (`handle_destroy_peer`).
  */
 export function hasUnappliedMerge(s: Store, { raft, appliedIndex }: Peer): boolean {
   for (let index = appliedIndex + 1; index <= raft.committed; index++) {
@@ -27,7 +27,7 @@ export function hasUnappliedMerge(s: Store, { raft, appliedIndex }: Peer): boole
   return false;
 }
 
-/** The peer leaves this store; everything that waited for it learns that the Region is not here. */
+/** Removes a peer from this store, and fails its pending requests with RegionNotFound. */
 export function destroyPeer(
   s: Store,
   peer: Peer,
@@ -38,10 +38,10 @@ export function destroyPeer(
   const region = peer.region.id;
   const error: RegionError = { type: 'RegionNotFound', region };
   ctx.sometimes('raft.peer-destroyed-with-requests', peer.proposals.length + peer.reads.length > 0, region);
-  // The other peers may commit what this one has proposed.
+  // The other peers may still commit this peer's proposals.
   for (const { write } of peer.proposals) failWrite(s, region, write, { ...error, undetermined: true }, ctx);
   for (const write of peer.writes) failWrite(s, peer.region.id, write, error, ctx);
-  // A read that fails may make room for another, such as the next scan.
+  // Failing a read may start another one, such as that of the next queued scan.
   while (peer.reads.length + peer.confirmed.length > 0) failReads(s, peer, ctx, error);
   ctx.sometimes('raft.merging-peer-removed', why !== 'merged' && peer.mergeState !== null, region);
   loseLocks(s, peer, ctx);
@@ -60,7 +60,7 @@ export function destroyPeer(
   for (const observer of s.observers) observer.onRegionDestroyed(region, ctx);
 }
 
-/** Data of a range that no Region of this store holds any more. */
+/** Deletes the data of a range, unless a Region on this store overlaps it. */
 export function clearUnowned(s: Store, range: KeyRange): void {
   for (const peer of s.peers.values()) if (peer.initialized && rangesOverlap(peer.region, range)) return;
   s.engine.clearRange(range);

@@ -1,20 +1,20 @@
 import type { Region } from '../../../model/region.ts';
 import type { Command } from './command.ts';
 
-/** Which parts of a Region's epoch a command depends on: proposed under another value it is refused at apply. */
+/** The parts of a Region's epoch that a command depends on. If one has changed since the proposal, apply rejects the command. */
 export interface EpochCheck {
-  /** The range and what a merge or split left of it. */
+  /** True if the command depends on `version`, which splits and merges change. */
   readonly version: boolean;
-  /** Who the peers are. */
+  /** True if the command depends on `confVer`, which membership changes increase. */
   readonly confVer: boolean;
 }
 
 /**
- * What each command depends on (`admin_cmd_epoch_lookup` in tikv: components/raftstore/src/store/util.rs). A command that
- * moves a part of the epoch also checks it, so that two proposals made under one epoch cannot both move it:
+ * The epoch check of each command (`admin_cmd_epoch_lookup` in tikv: components/raftstore/src/store/util.rs). A command that
+ * changes a part of the epoch also checks it, so that two proposals made under one epoch cannot both change it:
  *
- *     command           moves
- *     split             version, by the number of new Regions, on all that result
+ *     command           increases
+ *     split             version, by the number of new Regions, in all resulting Regions
  *     prepare-merge     version and confVer of the source, by one each
  *     commit-merge      version of the target, to one above the larger of the two
  *     rollback-merge    version of the source, by one
@@ -31,7 +31,7 @@ export const EPOCH_CHECKS: Readonly<Record<Command['type'], EpochCheck>> = {
   'compact-log': { version: false, confVer: false },
 };
 
-/** Whether a command was proposed under an epoch that a part it depends on has left. */
+/** True if a part of the epoch that the command depends on has changed since it was proposed. */
 export function outdated({ epoch }: Region, command: Command): boolean {
   const check = EPOCH_CHECKS[command.type];
   if (check.version && command.version !== epoch.version) return true;

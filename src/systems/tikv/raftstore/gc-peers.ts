@@ -7,11 +7,11 @@ import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
 /**
- * A removed peer hears of its removal only if the commit reaches it before its leader forgets it. So leaders remember
- * whom they removed and tell them until they answer; and whoever still speaks as a member after its removal is told.
+ * A peer learns of its own removal only if the commit reaches it before the leader stops replicating to it. So a leader remembers the peers
+ * that it removed, and notifies them until they acknowledge. A removed peer that still sends Raft messages is notified too.
  */
 
-/** Any peer of the Region: all of it has been merged away. */
+/** The peer id that matches every peer of a Region, used when the whole Region was merged away. */
 export const ANY_PEER: PeerId = Number.MAX_SAFE_INTEGER;
 
 export function sendGc(
@@ -33,14 +33,14 @@ export function sendGc(
   ctx.send(s.processOf(store), message);
 }
 
-/** A leader reminds the stores of those it removed. */
+/** Resends the leader's removal notice to each removed peer that has not acknowledged it. */
 export function remindRemoved(s: Store, peer: Peer, ctx: ActorContext): void {
   for (const { id, store } of peer.removed) sendGc(s, peer.region.id, id, store, ctx);
 }
 
 /**
- * True when the sender was a member once and is none now. A peer without metadata has confVer 0 and proves nothing; one
- * with a newer confVer knows of a change that is still to be applied here.
+ * True if the sender was removed from the Region. This cannot be concluded for a sender without metadata (confVer 0), nor for one with a
+ * newer confVer, which knows of a change that is not applied here yet.
  */
 export function fromRemoved(peer: Peer, item: RegionRaftMessage): boolean {
   return peer.initialized && wasRemoved(peer.region, item.fromPeer, item.epoch.confVer);
@@ -50,7 +50,7 @@ function wasRemoved(region: Region, peer: PeerId, itsConfVer: number): boolean {
   return itsConfVer !== 0 && itsConfVer < region.epoch.confVer && !region.peers.some(({ id }) => id === peer);
 }
 
-/** The peer missed its own removal, and its Region has since been merged away, so no leader is left to remind it. */
+/** True if the peer was removed from a Region that has since been merged away, so that no leader remains to notify it. */
 export function wasRemovedBeforeMerge(s: Store, region: RegionId, peer: PeerId, itsConfVer: number): boolean {
   const last = s.tombstones.get(region)?.last;
   return last !== undefined && wasRemoved(last, peer, itsConfVer);
@@ -62,14 +62,14 @@ function hasLeft(s: Store, region: Region): boolean {
 }
 
 /**
- * Whether `region` is the target of the source's merge, at a version past it. A replica that begins there applies no CommitMerge,
- * so it needs no source (TiKV `need_gc_merge`, `maybe_destroy_source`).
+ * True if `region` is the target of this source's merge, at a version after the merge. A replica that starts from that version applies no
+ * CommitMerge, so it needs no source (TiKV `need_gc_merge`, `maybe_destroy_source`).
  */
 export function isPastMerge({ mergedInto }: Peer, region: Pick<Region, 'id' | 'epoch'>): boolean {
   return mergedInto?.id === region.id && region.epoch.version > mergedInto.epoch.version;
 }
 
-/** No replica of the target on this store will absorb the source. */
+/** True if no replica of the target on this store will ever absorb the source. */
 function isLeftBehind(s: Store, source: Peer | undefined, target: Region): boolean {
   const local = s.peers.get(target.id);
   if (source !== undefined && local !== undefined && isPastMerge(source, local.region)) return true;
@@ -84,7 +84,7 @@ export function onGcPeer(s: Store, message: GcPeer, ctx: ActorContext): void {
     if (!isLeftBehind(s, peer, mergeTarget)) return;
   }
   const isStale = peer !== undefined && peer.id <= id;
-  // Without an answer, the leader sends its reminder again.
+  // Do not acknowledge yet: the leader will send its notice again.
   if (isStale && hasUnappliedMerge(s, peer)) return;
   ctx.sometimes('raft.stale-peer-collected', isStale, region);
   if (isStale) destroyPeer(s, peer, ['gone.removed-meanwhile'], ctx, 'removed');

@@ -5,18 +5,18 @@ import type { LoadSample, Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
 /**
- * Split by load (TiKV's AutoSplitController): a Region that serves more reads per second than the threshold in ten
- * windows in a row is cut where its sampled reads fall into two equal halves.
+ * Load-based splitting (TiKV's AutoSplitController): a Region that serves more reads per second than the threshold in ten
+ * windows in a row is split at the key that divides its sampled reads evenly.
  *
  *     cold ──a window above the threshold──▶ warm (1 … 9 windows, samples gather) ──10──▶ split, cold again
  *       ▲                                      │
  *       └──────────── a window below ──────────┘
  */
 
-/** A cut may put at most this share of the samples more on one side than on the other, in percent (split-balance-score). */
+/** The largest allowed difference between the two sides of a split, in percent of all samples (split-balance-score). */
 const IMBALANCE_MAX_PERCENT = 25;
 
-/** A read of an (encoded) key was served by this leader. */
+/** Samples a read of an encoded key that this leader served, and requests a split if the Region has been hot for long enough. */
 export function sampleRead(s: Store, peer: Peer, key: string, ctx: ActorContext): void {
   const { loadSplitWindowUs } = s.options.config.store;
   const nowUs = ctx.monotonicUs();
@@ -38,7 +38,7 @@ export function sampleRead(s: Store, peer: Peer, key: string, ctx: ActorContext)
   if (splitKey !== null) askSplitByLoad(s, peer, splitKey, ctx);
 }
 
-/** Reservoir sampling: every read of the window is as likely to stay. */
+/** Adds a key to the window's sample by reservoir sampling, so that every read is equally likely to be kept. */
 function draw(load: LoadSample, key: string, ctx: ActorContext): readonly string[] {
   if (!ctx.reaches('split.load-samples', load.window.length)) return [...load.window, key];
   const index = ctx.rng('load-split').below(load.reads + 1);
@@ -52,7 +52,7 @@ function closeWindow(s: Store, load: LoadSample): LoadSample {
   return { ...load, hotWindows: load.hotWindows + 1, keys: [...load.keys, ...load.window] };
 }
 
-/** The key that parts the samples most evenly, null when none does well enough (one key takes all the reads). */
+/** Returns the key that divides the samples most evenly, or null if none does well enough, as when one key gets all the reads. */
 export function balancedKey(samples: readonly string[]): string | null {
   const sorted = [...samples].sort(compareStrings);
   let best: string | null = null;

@@ -7,8 +7,8 @@ import { markLease } from './propose.ts';
 import type { Store } from './state.ts';
 
 /**
- * Garbage collection of the raft log. The leader decides, by an entry that all peers apply, so that a new leader has what the
- * old one kept. It keeps what the slowest peer lacks, dead or alive, until the log reaches its limit: from then on that peer
+ * Proposes to compact the Raft log. The leader decides through an entry that all peers apply, so that a new leader has the same entries as
+ * the old one. It keeps the entries that the slowest peer lacks, even if that peer is down, until the log reaches its limit. That peer then
  * needs a snapshot.
  */
 export function collectLog(s: Store, peer: Peer, ctx: ActorContext): void {
@@ -22,10 +22,10 @@ export function collectLog(s: Store, peer: Peer, ctx: ActorContext): void {
   s.touch(peer, ctx);
 }
 
-/** What one collection leaves behind: without a limit each would make the next one necessary. */
+/** The number of entries that a compaction leaves in the log. Without this threshold, each compaction would trigger the next. */
 const LEFT_OVER = 3;
 
-/** The first index to keep besides one, 0 when it is too early (TiKV `on_raft_gc_log_tick`). */
+/** Returns the index one above that to which the log may be compacted, or 0 if it is too early to compact (TiKV `on_raft_gc_log_tick`). */
 function collectable(s: Store, peer: Peer, ctx: ActorContext): number {
   const { logGcThreshold, logGcCountLimit, logGcSizeLimitBytes } = s.options.config.raft;
   const first = peer.storage.firstIndex();
@@ -47,7 +47,7 @@ function collectable(s: Store, peer: Peer, ctx: ActorContext): number {
   return replicated;
 }
 
-/** What every peer has on disk, this one included. */
+/** Returns the highest index that every peer has persisted, including this one. */
 function slowestMatch(peer: Peer): number {
   let match = peer.raft.lastIndex;
   for (const { id } of peer.region.peers) match = Math.min(match, peer.raft.matchOf(id));
@@ -57,7 +57,7 @@ function slowestMatch(peer: Peer): number {
 export function applyCompactLog(s: Store, peer: Peer, { upTo }: CompactLogCommand, ctx: ActorContext): void {
   const { storage } = peer;
   const first = storage.firstIndex();
-  // A merge may still have to hand its last entries to a slow peer (tikv#5868).
+  // A merge may still have to send the source's last entries to a slow peer (tikv#5868).
   if (upTo <= first || peer.mergeState !== null) return;
   const total = peer.appliedIndex - first + 1;
   storage.compact(upTo);
@@ -65,7 +65,7 @@ export function applyCompactLog(s: Store, peer: Peer, { upTo }: CompactLogComman
   ctx.trace({ kind: 'raft.log-compacted', region: peer.region.id, store: s.storeId, index: upTo });
 }
 
-/** The last snapshot has arrived or was given up: let its data go. */
+/** Releases the cached snapshot's data once every transfer has finished or been abandoned. */
 function releaseSnapshot(s: Store, peer: Peer): void {
   for (const other of peer.snapshotsSent?.keys() ?? SHARED_EMPTY_LIST) {
     if (peer.raft.matchOf(other) >= peer.storage.firstIndex() - 1) peer.forgetSnapshot(other);
@@ -73,7 +73,10 @@ function releaseSnapshot(s: Store, peer: Peer): void {
   if (peer.snapshotsSent === null && !isAwaited(s, peer)) peer.storage.releaseSnapshot();
 }
 
-/** In an idle Region a snapshot is made at one heartbeat and sent at the next. If a collection always falls between them, it must not drop it. */
+/**
+ * True if a follower still needs the cached snapshot. In an idle Region it is made at one heartbeat and sent at the next. If a log GC tick
+ * always falls between the two, that tick must not release it.
+ */
 function isAwaited(s: Store, peer: Peer): boolean {
   const { heartbeatTicks, tickUs, logGcTickUs } = s.options.config.raft;
   return (

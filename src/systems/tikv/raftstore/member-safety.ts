@@ -7,8 +7,8 @@ import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
 /**
- * What a change of peers must not do to a Region (TiKV `check_conf_change`): leave it with voters who cannot go on without
- * those who leave. `after` is the Region with the change. Returns why not, or null.
+ * Returns the reason why a membership change is unsafe, or null (TiKV `check_conf_change`). It is unsafe if the remaining voters could not
+ * make progress. `after` is the Region after the change.
  */
 export function unsafeChange(
   s: Store,
@@ -19,7 +19,7 @@ export function unsafeChange(
   return unavailable(s, peer, after, ctx) ?? incomplete(peer, after);
 }
 
-/** More than half of the voters answer now, and not after the change. */
+/** Returns a failure if a majority of the voters is responsive now, but would not be after the change. */
 function unavailable(s: Store, peer: Peer, after: Region, ctx: ActorContext): OperatorStepFailure | null {
   const { tickUs, electionTicks } = s.options.config.raft;
   // Twice the longest election timeout.
@@ -33,7 +33,7 @@ function unavailable(s: Store, peer: Peer, after: Region, ctx: ActorContext): Op
   return ['cancel.voters-silent'];
 }
 
-/** The voters that are left could not commit anything without log that is gone already. */
+/** Returns a failure if the voters after the change could not commit without entries that are already compacted. */
 function incomplete(peer: Peer, after: Region): OperatorStepFailure | null {
   if (peer.region.peers.filter(isVoter).length === 1) return null;
   const sets: PeerRole[][] = [['voter', 'incoming']];

@@ -20,15 +20,15 @@ import type { MemberStep, Store } from './state.ts';
 import { commitEagerly } from './urgent.ts';
 
 /**
- * Changes of a Region's members. One at a time; more than one voter only through a joint state, in which a majority of the
- * old and of the new voters must agree to everything:
+ * Membership changes of a Region, one at a time. Changing several voters needs joint consensus, in which every decision takes a
+ * majority of both the old and the new voters:
  *
  *     add:     (none) ──add-learner──▶ learner ──promote, once it has caught up──▶ voter
  *     replace: voter A, learner B ──enter-joint──▶ A demoting, B incoming ──leave-joint──▶ A learner, B voter
  *     remove:  learner ──remove──▶ gone, its peer is destroyed and its id is never used again
  */
 
-/* ---- before the log ------------------------------------------------------------------------------------------------ */
+/* ---- before propose ------------------------------------------------------------------------------------------------ */
 
 export function tryPendingConfChanges(s: Store, ctx: ActorContext): void {
   for (const [region, pending] of s.pendingConfChanges) {
@@ -63,7 +63,7 @@ function commandOfStep(region: Region, step: MemberStep): ChangePeersCommand {
         ...step.promote.map((p): PeerChange => ({ change: 'promote', ...p })),
         ...step.demote.map((p): PeerChange => ({ change: 'demote', ...p })),
       ];
-      // A single change is made at once (TiKV `ChangePeerI::kind`).
+      // A single change needs no joint state (TiKV `ChangePeerI::kind`).
       return changePeersCommand(region.epoch, changes.length === 1 ? 'simple' : 'enter-joint', changes);
     }
     case 'leave-joint':
@@ -71,7 +71,7 @@ function commandOfStep(region: Region, step: MemberStep): ChangePeersCommand {
   }
 }
 
-/** Why the change cannot be made to the Region as it is, or null. */
+/** Returns the reason why the change is invalid for the Region in its current state, or null. */
 function refusal(peer: Peer, command: ChangePeersCommand): OperatorStepFailure | null {
   const { region } = peer;
   if (peer.mergeState !== null) return ['cancel.merging'];
@@ -105,7 +105,7 @@ function unsafe(
     : unsafeChange(s, peer, changedRegion(peer.region, command), ctx);
 }
 
-/** Why it has to wait, or null. */
+/** Returns the reason why the change must wait, or null. */
 function obstacleNow(s: Store, peer: Peer, command: ChangePeersCommand): OperatorStepFailure | null {
   if (peer.raft.leadTransferee !== 0) return ['cancel.transferring'];
   if (peer.raft.confChangePending || peer.raft.isForced) return ['cancel.peers-changing'];
@@ -129,7 +129,7 @@ const RAFT_CHANGE: Readonly<Record<PeerChange['change'], ConfChangeType>> = {
   remove: 'remove-node',
 };
 
-/** The joint state is never left by itself: PD asks for it, as in TiKV. */
+/** Converts a command to a Raft configuration change. Raft never leaves the joint state automatically: PD requests that, as in TiKV. */
 function confChangeOf(command: ChangePeersCommand): AnyConfChange {
   return {
     v: 2,
@@ -141,7 +141,7 @@ function confChangeOf(command: ChangePeersCommand): AnyConfChange {
 
 /* ---- at apply ---------------------------------------------------------------------------------------------------------- */
 
-/** The Region after the change: confVer rises by the number of peers that changed. */
+/** Returns the Region after the change. Its confVer increases by the number of changed peers. */
 export function changedRegion(region: Region, command: ChangePeersCommand): Region {
   const { confVer, version } = region.epoch;
   let peers = region.peers;
@@ -175,7 +175,7 @@ export function applyChangePeers(
   const before = peer.region;
   peer.region = changedRegion(before, command);
   const state = confStateOf(peer.region);
-  // Raft has taken over the membership of a newer snapshot already when one is on its way to the disk.
+  // If a newer snapshot is being written to disk, Raft has already adopted that snapshot's membership.
   if (peer.raft.restoringTo <= index) {
     peer.raft.applyConfChange(confChangeOf(command));
     const inForce = toConfState(peer.raft.config);

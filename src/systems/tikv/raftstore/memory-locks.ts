@@ -19,10 +19,10 @@ import { traceTxn } from './trace-txn.ts';
  *              └─ crash, leadership lost ──────────────▶ lost
  */
 
-/** Modelled: two record keys, and the lock's fields. */
+/** The modelled size of an in-memory lock: two record keys and the lock's fields. */
 export const MEMORY_LOCK_BYTES = 128;
 
-/** Keeps new locks in memory, if the Region has room and is not being handed over. */
+/** Stores new locks in memory. Returns false if the Region has no room for them, or if a leader transfer or merge is under way. */
 export function keepInMemory(
   s: Store,
   peer: Peer,
@@ -48,7 +48,7 @@ function forget(peer: Peer, key: string): void {
   if (peer.memoryLocks?.size === 0) peer.memoryLocks = null;
 }
 
-/** `parent` has its new range. Locks that no child takes are lost. */
+/** Moves in-memory locks to the new Regions of a split. `parent` already has its new range. Locks that no child takes are lost. */
 export function splitLocks(s: Store, parent: Peer, children: readonly Peer[], ctx: ActorContext): void {
   const leaving = [...(parent.memoryLocks ?? [])].filter(([key]) => !rangeContains(parent.region, key));
   let lost = leaving.length;
@@ -64,8 +64,8 @@ export function splitLocks(s: Store, parent: Peer, children: readonly Peer[], ct
 }
 
 /**
- * Proposes the locks in memory. It skips those that a command under way may replace, since it would overwrite that command's work.
- * True if none is left out.
+ * Proposes the in-memory locks, and returns true if all were proposed. Skips locks on keys that a command in progress has latched, since
+ * proposing them could overwrite that command's result.
  */
 export function proposeLocks(s: Store, peer: Peer, why: 'transfer' | 'merge', ctx: ActorContext): boolean {
   const all = [...(peer.memoryLocks ?? [])];
@@ -84,7 +84,7 @@ export function proposeLocks(s: Store, peer: Peer, why: 'transfer' | 'merge', ct
   return locks.length === all.length;
 }
 
-/** Some entry that is not applied yet changes the Region's version, so that apply would refuse what is proposed now. */
+/** True if an unapplied entry changes the Region's version, so that apply would reject a command proposed now. */
 export function isVersionChanging({ raft, appliedIndex }: Peer): boolean {
   for (let index = appliedIndex + 1; index <= raft.lastIndex; index++) {
     const entry = raft.entryAt(index);

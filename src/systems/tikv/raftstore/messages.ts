@@ -16,7 +16,7 @@ import { admitSnapshot } from './snapshot.ts';
 import { heldByIntake } from './snapshot-intake.ts';
 import type { Store } from './state.ts';
 
-/** Raft messages of many Regions arrive. */
+/** Handles a batch of Raft messages for many Regions. */
 export function onRaftBatch(s: Store, batch: RaftBatch, ctx: ActorContext): void {
   if (batch.promised !== undefined) notePromised(s, batch.promised);
   for (const item of batch.items) if (!heldByIntake(s, item, ctx)) onRaftMessage(s, item, ctx);
@@ -37,7 +37,7 @@ export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: ActorConte
     return;
   }
   if (s.options.config.raft.hibernate) wakeOnMessage(peer, item, ctx);
-  // Whoever this peer does not know yet gets its answers all the same (TiKV's peer cache).
+  // Remember the store of an unknown sender, so that the peer can still reply to it (TiKV's peer cache).
   if (peer.peerById(item.fromPeer) === null) (peer.contacts ??= new Map()).set(item.fromPeer, item.fromStore);
   if (item.targets !== undefined) learnTargets(peer, item, item.targets);
   if (votesTooEarly(s, message, ctx)) {
@@ -49,20 +49,20 @@ export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: ActorConte
   if (message.type === 'MsgSnap' && refusesSnapshot(s, peer, item, ctx)) return;
   if (message.type === 'MsgHeartbeatResp') peer.heardUs?.set(item.fromPeer, ctx.monotonicUs());
   step(s, peer, item, ctx);
-  // Whoever still leads will campaign for the new Regions, once it has applied the split.
+  // The parent's current leader will campaign for the new Regions once it has applied the split.
   if (peer.unled.length > 0 && peer.raft.role === 'follower' && peer.raft.lead !== 0)
     peer.unled = SHARED_EMPTY_LIST;
   s.touch(peer, ctx);
 }
 
 function answerWithoutReplica(s: Store, item: RegionRaftMessage, ctx: ActorContext): void {
-  // A request that waits for a split is answered then.
+  // A request that is kept until a split is applied gets its reply after the split.
   if (s.early.get(item.region) !== item) answerCandidate(s, item, 'no-replica', 0, ctx);
   if (asksForVote(item.message) && wasRemovedBeforeMerge(s, item.region, item.fromPeer, item.epoch.confVer))
     sendGc(s, item.region, item.fromPeer, item.fromStore, ctx);
 }
 
-/** With readers, the store has a word on each read index before Raft does. */
+/** Passes a message to Raft. In a cluster with readers, the replica-read service may first change or withhold a read index message. */
 function step(
   { replicaReads }: Store,
   peer: Peer,
@@ -75,7 +75,10 @@ function step(
   if (stepped !== null) peer.raft.step(stepped);
 }
 
-/** Whether {@link onRaftMessage} would keep the message from Raft for want of the right replica at either end. Changes nothing. */
+/**
+ * True if {@link onRaftMessage} would not pass the message to Raft because the sender or receiver is the wrong replica. Has no side
+ * effects.
+ */
 export function turnsAway(s: Store, item: RegionRaftMessage): boolean {
   if (buried(s, item) || s.failedStores.includes(item.fromStore)) return true;
   const peer = s.peers.get(item.region);
@@ -84,7 +87,7 @@ export function turnsAway(s: Store, item: RegionRaftMessage): boolean {
   return peer.id > item.toPeer || fromRemoved(peer, item);
 }
 
-/** What the message means for those who count a majority, before Raft has it. */
+/** Records the message's effect on elections and read index rounds for display, before Raft handles it. */
 function noteCounts(s: Store, peer: Peer, item: RegionRaftMessage, ctx: ActorContext): void {
   const { message } = item;
   if (asksForVote(message)) noteVote(s, peer, item, ctx);
@@ -92,7 +95,7 @@ function noteCounts(s: Store, peer: Peer, item: RegionRaftMessage, ctx: ActorCon
   countVote(peer, message, ctx);
 }
 
-/** A deposed leader asks to be confirmed with a heartbeat that has a context. */
+/** Records the refusal of a deposed leader's read index request, which is a heartbeat with a context. */
 function refuseRead(
   s: Store,
   peer: Peer,
@@ -109,7 +112,7 @@ function refuseRead(
   );
 }
 
-/** A message of its leader reassures a follower, unless it is about an election. */
+/** Updates hibernation for a message: one from the leader resets a follower's missed ticks, and one about an election wakes the peer. */
 function wakeOnMessage(
   peer: Peer,
   { message: { type }, fromPeer }: RegionRaftMessage,
@@ -121,7 +124,7 @@ function wakeOnMessage(
   else if (vote || peer.asleep) wake(peer);
 }
 
-/** An outdated snapshot needs no admission: Raft ignores it. */
+/** True if the message's snapshot is not admitted. An outdated snapshot needs no admission, because Raft ignores it. */
 function refusesSnapshot(s: Store, peer: Peer, item: RegionRaftMessage, ctx: ActorContext): boolean {
   const { snapshot } = item.message;
   return (
@@ -133,23 +136,23 @@ function receiverOf(s: Store, item: RegionRaftMessage, ctx: ActorContext): Peer 
   const peer = s.peers.get(item.region);
   if (peer !== undefined && peer.id >= item.toPeer) return peer;
   if (peer !== undefined && hasUnappliedMerge(s, peer)) return null;
-  // Ids rise: a Region that has a newer peer here has removed the older one.
+  // Peer ids only increase, so a message for a newer peer on this store proves that the older one was removed.
   ctx.sometimes('raft.peer-replaced-by-newer', peer !== undefined, item.region);
   if (peer !== undefined) destroyPeer(s, peer, ['gone.replaced'], ctx, 'removed');
   return s.peers.get(item.region) ?? createUninitialized(s, item);
 }
 
-/** Meant for a peer that was destroyed here, or for a Region that was merged away. */
+/** True if the message is for a peer that was destroyed here, or for a Region that was merged away. */
 function buried(s: Store, item: RegionRaftMessage): boolean {
   const tombstone = s.tombstones.get(item.region);
   return tombstone !== undefined && (tombstone.merged || item.toPeer <= tombstone.peer);
 }
 
 /**
- * A message for a Region that is not here. If another Region still holds its range, a split has yet to be applied: the
- * first message waits for it (real stores keep pending votes the same way). Otherwise a peer without data begins, and
- * a snapshot will fill it. A request for a vote creates one too (TiKV `is_initial_msg`): a new Region could otherwise never elect a leader
- * if most of its stores lost the parent before they applied the split.
+ * Creates an uninitialized peer, to be filled by a snapshot, for a message to a Region that this store lacks. If another Region still holds
+ * the range, a split has yet to be applied: the message is kept until then, and null is returned (real stores keep pending votes the same
+ * way). A vote request creates a peer too (TiKV `is_initial_msg`). Otherwise a new Region could never elect a leader if most of its stores
+ * lost the parent before they applied the split.
  */
 function createUninitialized(s: Store, item: RegionRaftMessage): Peer | null {
   if (awaitsSplit(s, item)) {

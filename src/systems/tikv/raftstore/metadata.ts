@@ -4,7 +4,7 @@ import type { ActorContext } from '../../../sim/actor.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
-/** Tells the trace how this store now sees a Region. */
+/** Traces this store's current view of a Region. */
 export function traceRegion(
   s: Store,
   peer: Peer,
@@ -32,7 +32,7 @@ export function traceRegion(
   });
 }
 
-/** The change took effect: trace first, then whoever observes Regions. */
+/** Reports an applied change of a Region, first to the trace and then to the observers. */
 export function announceRegion(
   s: Store,
   peer: Peer,
@@ -44,7 +44,7 @@ export function announceRegion(
   for (const observer of s.observers) observer.onRegionChanged(peer.region, reason, ctx);
 }
 
-/** A peer that begins here: its log and state machine start after the initial position. */
+/** Traces a new peer's initial log position as an applied snapshot, because its log and state machine start after that position. */
 export function traceBeginning(s: Store, peer: Peer, ctx: ActorContext): void {
   ctx.trace({
     kind: 'raft.snapshot-applied',
@@ -55,7 +55,7 @@ export function traceBeginning(s: Store, peer: Peer, ctx: ActorContext): void {
   });
 }
 
-/** A forced leader was elected: its log, without the empty entry of its new term, is the Region's history from now on. */
+/** Traces the election of a forced leader. Its log, without the empty entry of its new term, becomes the Region's history. */
 export function traceForced(s: Store, { region, raft }: Peer, ctx: ActorContext): void {
   const { term, committed } = raft;
   const terms: number[] = [];

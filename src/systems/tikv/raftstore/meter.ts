@@ -1,14 +1,14 @@
 import type { StoreId } from '../../../model/ids.ts';
 import type { DirectReason, Message as RaftMessage } from '../../../raft/index.ts';
 
-/** Headers of a raft message besides its entries. */
+/** The size of a Raft message, excluding its entries. */
 export const MESSAGE_OVERHEAD_BYTES = 64;
-/** Headers of an entry besides its data. */
+/** The size of an entry, excluding its data. */
 const ENTRY_OVERHEAD_BYTES = 16;
-/** What a broadcast says of each target: peer, store, term and index, as varints. */
+/** The size of each target in a broadcast: peer, store, term and index, as varints. */
 const TARGET_BYTES = 16;
 
-/** Why a leader sent entries itself where agents relay; `catching-up`: behind the others, so alone. */
+/** The reason why a leader sent entries directly instead of through an agent. `catching-up` means that the follower lags the others. */
 export type DirectCause = DirectReason | 'catching-up';
 
 interface Relayed {
@@ -16,24 +16,24 @@ interface Relayed {
   readonly bytes: number;
 }
 
-/** Raft traffic from one store to another, in bytes. Entries and snapshots count without the message around them. */
+/** Raft traffic from one store to another, in bytes. Entries and snapshots are counted without their messages' headers. */
 export class StoreTraffic {
   payload = 0;
   snapshots = 0;
-  /** Answers to appends. */
+  /** The bytes of append responses. */
   acks = 0;
-  /** Heartbeats and their answers. */
+  /** The bytes of heartbeats and their responses. */
   heartbeats = 0;
-  /** Headers of appends, votes and everything else. */
+  /** The header bytes of appends, votes and all other messages. */
   rest = 0;
-  /** How often an entry was sent there. */
+  /** The number of entries sent, including repeats. */
   copies = 0;
-  /** Appends that a leader here sent there itself although agents relay. */
+  /** By cause, the number of appends that a leader sent directly although follower replication is on. */
   readonly direct = new Map<DirectCause, number>();
-  /** What was passed on there in the name of a leader, by its store. */
+  /** The entries forwarded on behalf of a leader, by that leader's store. */
   readonly relayed = new Map<StoreId, Relayed>();
 
-  /** Adds a message and says how long it is. */
+  /** Counts a message and returns its size in bytes. */
   count({ type, entries, snapshot, responses }: RaftMessage): number {
     const payload = payloadOf(entries);
     const picture = snapshot?.data?.bytes ?? 0;
@@ -77,19 +77,19 @@ function payloadOf(entries: RaftMessage['entries']): number {
 }
 
 /**
- * What an agent does besides passing on at once what it got: it reads entries from its disk, finds after that that their leader is
- * deposed, sends a snapshot to a neighbour, or cannot.
+ * An agent's action other than forwarding entries immediately: reading entries from disk, finishing such a read after their leader was
+ * deposed, sending a snapshot to a neighbour, or refusing to send one.
  */
 export type AgentAction = 'disk-read' | 'late-read' | 'snapshot' | 'snapshot-refused';
 
-/** What a store has sent, by receiver. Where those are, and what it costs, is for who makes the bill. */
+/** A store's sent traffic, by receiving store. Zones and prices are left to the code that computes the bill. */
 export class Meter {
   readonly stores = new Map<StoreId, StoreTraffic>();
-  /** Entries that leaders here took in. */
+  /** The number of entries that this store's leaders appended. */
   entries = 0;
-  /** Messages within the store that told a peer of zones. */
+  /** The number of messages within the store that notified a peer of zones. */
   zoneNews = 0;
-  /** What agents here did, and how often. */
+  /** The number of times that this store's agents took each action. */
   readonly actions = new Map<AgentAction, number>();
 
   countAction(action: AgentAction): void {

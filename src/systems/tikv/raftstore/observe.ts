@@ -4,7 +4,7 @@ import type { ActorContext } from '../../../sim/actor.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
-/** An admin command as observers see it, in order with the data around it. */
+/** Reports an admin command to the observers, in log order with the writes around it. */
 export function observeAdmin(
   s: Store,
   peer: Peer,

@@ -10,13 +10,13 @@ import type { Modify } from '../txn-changes.ts';
 import type { Peer, ReadContinuation } from './peer.ts';
 
 /**
- * Where others listen to the raftstore without the raftstore knowing them (TiKV's coprocessor observers).
- * Taps point upward: cdc imports this file; raftstore never imports cdc.
+ * Lets other components observe the raftstore without the raftstore knowing them (TiKV's coprocessor observers). CDC imports this file; the
+ * raftstore never imports CDC.
  */
 export interface RaftstoreObserver {
   /**
-   * A batch was applied on a peer that is being observed. Called after the writes are visible and BEFORE the
-   * proposals' callbacks run (R-OBSERVE-BEFORE-ACK). `commands` are in log order.
+   * Called when an observed peer has applied a batch: after the writes are visible, and BEFORE the proposals' callbacks run
+   * (R-OBSERVE-BEFORE-ACK). `commands` are in log order.
    */
   onApplied(
     region: RegionId,
@@ -26,7 +26,7 @@ export interface RaftstoreObserver {
   ): void;
   onRoleChanged(region: RegionId, role: RaftRole, leaderStore: StoreId, ctx: ActorContext): void;
   onRegionChanged(region: Region, change: RegionChange, ctx: ActorContext): void;
-  /** The peer is gone from this store (merged away or removed). */
+  /** Called when the peer is destroyed on this store, after a merge or its removal. */
   onRegionDestroyed(region: RegionId, ctx: ActorContext): void;
 }
 
@@ -41,21 +41,21 @@ export type ObservedCommand =
         readonly expireS?: number;
       }[];
     }
-  /** What a transaction's command changed, column family by column family. */
+  /** The writes of a transaction's command, to any of the column families. */
   | {
       readonly type: 'txn';
       readonly index: number;
       readonly modifies: readonly Modify[];
       readonly isOnePc: boolean;
     }
-  /** Split: the Regions that result. Merge commands carry none. */
+  /** An admin command. `regions` has the resulting Regions of a split, and is empty for merge commands. */
   | {
       readonly type: 'admin';
       readonly index: number;
       readonly change: RegionChange;
       readonly regions: readonly Region[];
     }
-  /** The command was refused at apply (stale epoch): the whole delegate is deregistered. */
+  /** A command that apply rejected for a stale epoch. It ends all CDC subscriptions of the Region. */
   | { readonly type: 'refused'; readonly index: number; readonly error: RegionError };
 
 /** A consistent read view of one Region's data at one apply index. Keys are versioned encoded keys. */
@@ -67,7 +67,7 @@ export interface KvSnapshot {
     endKey: string,
     visit: (versionedKey: string, encodedValue: string) => boolean,
   ): void;
-  /** The same for a column family of transactions (or `default`). */
+  /** Like `scan`, but for any column family. */
   scanCf(
     cf: ColumnFamily,
     startKey: string,
@@ -77,40 +77,40 @@ export interface KvSnapshot {
   getCf(cf: ColumnFamily, key: string): string | null;
 }
 
-/** What reads on followers need to hear of. */
+/** The raftstore events that follower and stale reads depend on. */
 export interface ReplicaObserver {
-  /** A MsgReadIndex or its answer has come from a store. Returns what Raft is to get of it. */
+  /** Called for a MsgReadIndex or its response from another store. Returns the message to pass to Raft, or null to withhold it. */
   onReadIndex(peer: Peer, message: RaftMessage, from: StoreId, ctx: ActorContext): RaftMessage | null;
-  /** As {@link RaftstoreObserver.onApplied}, but for every peer, and also where there is no command. */
+  /** Like {@link RaftstoreObserver.onApplied}, but called for every peer, and even if `commands` is empty. */
   onCommands(peer: Peer, commands: readonly ObservedCommand[], ctx: ActorContext): void;
-  /** The apply loop has stopped for now, with every split and merge up to the applied index done. */
+  /** Called when the apply loop pauses. Every split and merge up to the applied index has then taken effect. */
   onAppliedIndex(peer: Peer, ctx: ActorContext): void;
   onMerged(target: Peer, source: Peer | undefined, ctx: ActorContext): void;
   onSnapshot(peer: Peer, ctx: ActorContext): void;
-  /** What CheckLeader carries to the other replicas; null while there is none. */
+  /** Returns the safe ts and index that CheckLeader carries to the other replicas, or null if there is none yet. */
   safePairOf(peer: Peer): SafePair | null;
   onSafePair(region: RegionId, pair: SafePair, ctx: ActorContext): void;
 }
 
-/** The scheduler of transactions, as the raftstore needs it. */
+/** The raftstore's interface to the transaction scheduler. */
 export interface TxnServer {
-  /** Its command is in this leader's log. */
+  /** Called when the task's command has been appended to this leader's log. */
   onTaskProposed(task: number, peer: Peer, ctx: ActorContext): void;
-  /** Some command under way is about this encoded key. */
+  /** True if a command in progress holds the latch of this encoded key. */
   isLatched(key: string): boolean;
-  /** Its command is applied here, or refused. */
+  /** Called when the task's command has been applied here, or rejected. */
   onTaskDone(task: number, error: RegionError | null, ctx: ActorContext): void;
 }
 
-/** Finishes an atomic command's write: applied here at `ts`, or refused. */
+/** Completes an atomic command once its write has been applied here at `ts`, or rejected. */
 export interface AtomicServer {
   onWriteDone(task: number, ts: Ts, error: RegionError | null, ctx: ActorContext): void;
 }
 
-/** Finishes what waited for a read index. */
+/** Completes the requests that waited for a read index. */
 export interface ReadServer {
-  /** This leader has applied the read index: reading now is linearizable. */
+  /** Called when the peer has applied the read index, so that a read now is linearizable. */
   onReadReady(peer: Peer, then: ReadContinuation, ctx: ActorContext): void;
-  /** It lost leadership, or the Region is gone. */
+  /** Called when the read index fails, because the peer has lost its leadership or was destroyed. */
   onReadFailed(then: ReadContinuation, error: RegionError, ctx: ActorContext): void;
 }

@@ -7,10 +7,10 @@ import type { OperatorStepFailed, RegionHeartbeat, ReportSplit, StoreHeartbeat }
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
-/** What the store tells PD. */
+/** The store's heartbeats and reports to PD. */
 
 const HEARTBEAT_BYTES = 256;
-/** What a store does by itself belongs to no operator of PD. */
+/** The operator id for actions that a store starts by itself, without an operator of PD. */
 export const NO_OPERATOR = 0;
 
 export function heartbeatPd(s: Store, peer: Peer, ctx: ActorContext): void {
@@ -46,7 +46,7 @@ function pendingPeers(s: Store, peer: Peer): PeerId[] {
   return peer.region.peers.map((p) => p.id).filter((id) => lagging(s, peer, id));
 }
 
-/** Whether peer `id` needs a snapshot, or is a learner that lacks more entries than a leader transfer allows. */
+/** True if peer `id` needs a snapshot, or is a learner that lacks more entries than a leader transfer allows. */
 export function lagging(s: Store, peer: Peer, id: PeerId): boolean {
   if (id === peer.id) return false;
   const match = peer.raft.matchOf(id);

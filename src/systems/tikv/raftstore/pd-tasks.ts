@@ -12,13 +12,13 @@ import { proposeAdmin } from './propose.ts';
 import type { Store } from './state.ts';
 import { bestCandidate, wishTransfer } from './transfer.ts';
 
-/** What PD asks of the store, and what the store asks of PD. */
+/** Handles the steps of PD's operators, and the store's requests to PD for splits. */
 
 const ASK_BYTES = 256;
-/** PD gives a merge so many times as long as a transfer. */
+/** The timeout of a merge, as a multiple of that of a leader transfer. */
 const MERGE_PATIENCE = 10;
 
-/** A step of a PD operator reaches the Region's leader; it may come more than once. */
+/** Handles a step of a PD operator on the Region's leader. The same step may arrive more than once. */
 export function onOperatorStep(s: Store, message: OperatorStep, ctx: ActorContext): void {
   const { operator, region, step } = message;
   const peer = s.peers.get(region);
@@ -52,7 +52,7 @@ export function onOperatorStep(s: Store, message: OperatorStep, ctx: ActorContex
     case 'change-peer':
     case 'enter-joint':
     case 'leave-joint': {
-      // Pushed again by a heartbeat that crossed the change itself.
+      // Ignore an outdated step: PD resent it in reply to a heartbeat from before the change.
       if (!sameEpoch(message.epoch, peer.region.epoch)) return;
       const untilUs = ctx.monotonicUs() + s.options.config.pd.operatorTimeoutUs;
       s.pendingConfChanges.set(region, { step, epoch: message.epoch, operator, untilUs });
@@ -62,7 +62,7 @@ export function onOperatorStep(s: Store, message: OperatorStep, ctx: ActorContex
   }
 }
 
-/** The split checker: a Region that has grown beyond the limit asks for a split by itself. */
+/** Requests a split if the Region has grown beyond the size limit (TiKV's split checker). */
 export function checkSize(s: Store, peer: Peer, ctx: ActorContext): void {
   const { regionSplitBytes } = s.options.config.store;
   if (!peer.isLeader || peer.mergeState !== null || regionSplitBytes === 0) return;
@@ -72,12 +72,12 @@ export function checkSize(s: Store, peer: Peer, ctx: ActorContext): void {
   if (keys.length > 0) askSplit(s, peer, NO_OPERATOR, keys, ctx);
 }
 
-/** coprocessor.region-max-size: half as much again as region-split-size. */
+/** Returns the maximum Region size, 1.5 times region-split-size (coprocessor.region-max-size). */
 const maxSize = (splitSize: number): number => (splitSize * 3) / 2;
 
 /**
- * Cuts off parts of the split size from the beginning, each at a user key; what is left last is between half of it and the
- * maximum. An entry counts as an average one.
+ * Returns the user keys that cut parts of the split size off the Region's start. The last part is between half the split size and the
+ * maximum size. Every entry is assumed to have the average size.
  */
 function sizedParts(s: Store, peer: Peer, splitSize: number, cutsMax: number): string[] {
   const entryBytes = peer.bytes / Math.max(1, peer.keys);
@@ -99,7 +99,7 @@ function sizedParts(s: Store, peer: Peer, splitSize: number, cutsMax: number): s
   return cuts;
 }
 
-/** The reads of a Region want it in two parts. */
+/** Requests a load-based split of the Region at `key`. */
 export function askSplitByLoad(s: Store, peer: Peer, key: string, ctx: ActorContext): void {
   if (peer.isLeader && peer.mergeState === null) askSplit(s, peer, NO_OPERATOR, [key], ctx);
 }
@@ -132,7 +132,9 @@ function askSplit(
   s.sendPd(message, ctx);
 }
 
-/** The user key in the middle of the Region's data, so that its versions stay together; none when there are not two keys. */
+/**
+ * Returns the user key in the middle of the Region's data, so that a key's versions stay together. Returns none with fewer than two keys.
+ */
 function middleKey(s: Store, peer: Peer): string[] {
   const half = Math.floor(peer.keys / 2);
   let seen = 0;
@@ -183,7 +185,7 @@ export function onAskSplitResponse(s: Store, message: AskSplitResponse, ctx: Act
   }
 }
 
-/** The line to PD broke: what was asked will not be answered. */
+/** Drops the pending split requests after the connection to PD is lost, since PD will not reply to them. */
 export function onPdLost(s: Store): void {
   s.splitAsks.clear();
 }

@@ -6,26 +6,26 @@ import type { ConfState, Payload } from '../../../raft/index.ts';
 import { MemoryStorage } from '../../../raft/index.ts';
 import type { EngineSnapshot } from '../engine.ts';
 
-/** A Region's data and metadata as of one applied index. Frozen. */
+/** A Region's data and metadata as of one applied index. Immutable. */
 export interface RegionSnapshot extends Payload {
   readonly region: Region;
   readonly data: EngineSnapshot;
   /** Largest timestamp the sender knew for the Region (R-RMT-SNAP); used by generation `hlc` only. */
   readonly maxTs: Ts;
-  /** Up to where the sender had collected old versions. */
+  /** The GC safe point up to which the sender had collected old versions. */
   readonly gcSafePoint: Ts;
-  /** The sender's count, where Regions began with more than `data` holds. */
+  /** The Region's size as the sender counts it. Set if Regions start with a simulated size that `data` does not contain. */
   readonly size?: { readonly bytes: number; readonly keys: number };
 }
 
-/** The durable raft state of one peer. Data snapshots are made on demand, as in TiKV, before the next poll. */
+/** Creates the durable Raft storage of one peer. As in TiKV, data snapshots are made on demand, before the next poll. */
 export function makePeerStorage(): MemoryStorage {
   const storage = new MemoryStorage();
   storage.snapshotsOnDemand = true;
   return storage;
 }
 
-/** The raft membership that a Region's metadata stands for. */
+/** Returns the Raft membership that corresponds to a Region's metadata. */
 export function confStateOf(region: Region): ConfState {
   const ids = (...roles: PeerRole[]): PeerId[] =>
     region.peers

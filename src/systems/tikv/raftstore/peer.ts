@@ -12,33 +12,34 @@ import type { Lock } from '../txn-records.ts';
 import type { PendingWrite } from './command.ts';
 import type { ZoneBook } from './zones.ts';
 
-/** A proposal waiting for its index to be applied here: the callback of the real system, as data. */
+/** A proposal that waits for its index to be applied here. It stands in for TiKV's callback. */
 export interface Proposal {
   readonly index: number;
   readonly term: number;
   readonly write: PendingWrite;
 }
 
-/** Leadership that PD wants handed over (`transfer.ts`). */
+/** A pending leader transfer that PD requested (`transfer.ts`). */
 export interface PendingTransfer {
   readonly toStore: StoreId;
   readonly operator: number;
   readonly untilUs: number;
-  /** When the target was asked last (monotonic µs), 0 before. */
+  /** The time of the last readiness check sent to the target (monotonic µs), or 0 before the first. */
   readonly askedUs: number;
-  /** The target is ready, and the locks in memory are on their way into the log. */
+  /** True if the target is ready, and the transfer waits for the in-memory locks to be written to the log. */
   readonly awaitsLocks?: boolean;
 }
 
-/** What is known of one Region's reads. Replaced, never changed. */
+/** One Region's read statistics for load-based splitting. Immutable. */
 export interface LoadSample {
   readonly windowStartUs: number;
-  /** Reads in this window. */
+  /** The number of reads in the current window. */
   readonly reads: number;
-  /** Keys of this window, drawn evenly from its reads. */
+  /** A uniform sample of the keys read in the current window. */
   readonly window: readonly string[];
-  /** Hot windows so far, and their samples. */
+  /** The number of consecutive hot windows so far. */
   readonly hotWindows: number;
+  /** The keys sampled in the consecutive hot windows. */
   readonly keys: readonly string[];
 }
 
@@ -55,11 +56,11 @@ export type ReadContinuation =
   | { readonly type: 'atomic'; readonly task: number }
   | { readonly type: 'write'; readonly from: ProcessId; readonly message: ReceivedWrite }
   | { readonly type: 'txn-read'; readonly from: ProcessId; readonly message: TxnReadMessage }
-  /** A transaction's command that owns its latches. */
+  /** A transaction's command that holds its latches. */
   | { readonly type: 'txn'; readonly task: number }
   | { readonly type: 'capture'; readonly downstream: number; readonly version: number };
 
-/** Committed entries on their way into the state machine. */
+/** Committed entries that wait to be applied to the state machine. */
 export interface ApplyTask {
   readonly entries: readonly Entry[];
   readonly responses: readonly RaftMessage[];
@@ -67,7 +68,7 @@ export interface ApplyTask {
   readonly next: number;
 }
 
-/** Durable from the apply of PrepareMerge until CommitMerge or RollbackMerge. */
+/** The state of a merge's source peer. Durable from the apply of PrepareMerge until CommitMerge or RollbackMerge. */
 export interface MergeState {
   readonly target: Region;
   readonly minIndex: number;
@@ -75,18 +76,18 @@ export interface MergeState {
   readonly commit: number;
 }
 
-/** Whether this leader may stamp writes (TiKV's `max_ts_sync_status`). */
+/** Records whether a leader may assign timestamps to writes (TiKV's `max_ts_sync_status`). */
 export interface SyncStatus {
   readonly term: number;
   readonly version: number;
   readonly synced: boolean;
-  /** Generation `hlc`: how often the store's clock had asked PD when this term or version began. */
+  /** In generation `hlc`: the number of refresh requests that the store had sent to PD when this term or version began. */
   readonly refreshes: number;
 }
 
 const NOT_SYNCED: SyncStatus = { term: 0, version: 0, synced: false, refreshes: 0 };
 
-/** A candidate's count of its newest election (`ballots.ts`). Replaced, never changed. */
+/** The votes that a candidate has counted in its latest election (`ballots.ts`). Immutable. */
 export interface Ballot {
   readonly what: 'pre-vote' | 'vote';
   readonly term: number;
@@ -99,65 +100,65 @@ export interface Ballot {
   }[];
 }
 
-/** Frozen. */
+/** A snapshot transfer in progress. Immutable. */
 export interface SentSnapshot {
   readonly term: number;
-  /** When it left the store (monotonic µs); null while it waits in the queue or is being sent. */
+  /** The time at which the snapshot was fully sent (monotonic µs). Null while it is queued or being sent. */
   readonly leftUs: number | null;
-  /** A neighbour of the receiver was asked to send it, and does not say how far it is. */
+  /** True if a neighbour of the receiver was asked to send the snapshot. The neighbour reports no progress. */
   readonly delegated?: true;
 }
 
 /**
- * One replica of a Region on this store: its raft node, what it has applied, and what waits for it.
+ * One replica of a Region on this store: its raft node, its apply state, and its pending requests.
  *
  *     durable (on disk or in the engine): storage, region, applied, mergeState, removed
  *     volatile (gone after a crash):      everything else
  *
- * A store has thousands: a map is null while it would be empty.
+ * A store has thousands of peers, so their maps are null while empty, to save memory.
  */
 export class Peer {
-  // Fields that are read together stand together, in memory too. First those of every tick and every message.
-  /** It is among those that the next poll looks at. */
+  // Fields that are read together are declared together, to be adjacent in memory. First come those read at every tick and message.
+  /** True if the peer is queued for the next poll. */
   dirty = false;
   role: RaftRole = 'follower';
-  /** Its Region has agreed to hibernate. */
+  /** True if the peer has agreed to hibernate. */
   asleep = false;
-  /** Whether a follower relies on its leader or doubts it, in TiKV's terms. See `hibernate.ts`. */
+  /** A follower's hibernation state, with TiKV's names. See `hibernate.ts`. */
   groupState: 'ordered' | 'idle' | 'pre-chaos' | 'chaos' = 'ordered';
-  /** Ticks that this follower slept through. */
+  /** The number of ticks that this follower skipped while it was stopped. */
   missedTicks = 0;
   raft: RawNode;
-  /** Snapshots on their way, by peer. */
+  /** The snapshot transfers in progress, by receiving peer. */
   snapshotsSent: Map<PeerId, SentSnapshot> | null = null;
   readonly id: PeerId;
   region: Region;
   readonly storage: MemoryStorage;
   committed = 0;
-  /** Since when its next committed entry has waited to be applied. Only the frame reads it. */
+  /** The time since which the next committed entry has waited to be applied. Only the frame reads it. */
   applyDueUs = 0;
   writes: readonly PendingWrite[] = SHARED_EMPTY_LIST;
   reads: readonly PendingRead[] = SHARED_EMPTY_LIST;
-  /** Regions that a split made here while another store led this one: nobody may have campaigned for them yet. */
+  /** The Regions that a split created here while another store led the parent. Possibly no peer has campaigned for them yet. */
   unled: readonly RegionId[] = SHARED_EMPTY_LIST;
   mergeState: MergeState | null = null;
   ballot: Ballot | null = null;
 
-  // A leader's tick.
-  /** Until then (monotonic µs) this leader may answer reads alone. */
+  // Fields read at a leader's tick.
+  /** The end of the leader lease (monotonic µs). Until then the leader may serve reads locally. */
   leaseUntilUs = 0;
-  /** It has sent MsgTimeoutNow, and has committed nothing that it proposed since. */
+  /** True if the leader has sent MsgTimeoutNow, and no entry that it proposed since has been committed. */
   leaseSuspect = false;
-  /** Leadership that this leader is to hand over. */
+  /** The pending transfer of this peer's leadership. */
   transfer: PendingTransfer | null = null;
-  /** Peers that PD was last told are behind. */
+  /** The peers that the last heartbeat to PD reported as pending (lagging). */
   reportedPending: readonly PeerId[] = SHARED_EMPTY_LIST;
-  /** Members that were removed and have not confirmed that they are gone. Durable. */
+  /** The removed members that have not yet confirmed their destruction. Durable. */
   removed: readonly { readonly id: PeerId; readonly store: StoreId }[] = SHARED_EMPTY_LIST;
-  /** When this leader heard of each other peer last (monotonic µs). */
+  /** By peer, the time of the last heartbeat response that this leader received (monotonic µs). */
   heardUs: Map<PeerId, number> | null = null;
 
-  // Every write.
+  // Fields read at every write.
   term = 0;
   lead: PeerId = 0;
   vote: PeerId = 0;
@@ -166,75 +167,80 @@ export class Peer {
   appliedTerm: number;
   keys = 0;
   bytes = 0;
-  /** Largest timestamp applied here. */
+  /** The largest timestamp that this replica knows in its Region (`region-max-ts.ts`). */
   maxTs: Ts = TS_ZERO;
   maxTsFrom: MaxTsOrigin = 'log';
   writesApplied = 0;
-  /** Size of the log as applied here, and how often its collection was put off (`log-gc.ts`). */
+  /** The size of the applied part of the log. */
   logBytes = 0;
+  /** The number of times in a row that log compaction was postponed (`log-gc.ts`). */
   skippedLogGcs = 0;
-  /** Its work in a lane has this tag, by which a fault can stall it. */
+  /** The tag of this peer's work in a lane, by which a fault can stall that work. */
   readonly tag: string;
-  /** Up to this index followers hear at once what is committed (`urgent.ts`); 0 when nothing is urgent. */
+  /** Up to this index, the leader broadcasts a new commit index immediately (`urgent.ts`). 0 if nothing is urgent. */
   urgentIndex = 0;
-  /** Until this index is applied the log must be on disk before it is applied (`unpersisted.ts`); 0 when that is over. */
+  /**
+   * Until this index is applied, entries must be persisted before they are applied (`unpersisted.ts`). 0 if there is no such restriction.
+   */
   persistFirst = 0;
   proposals: readonly Proposal[] = SHARED_EMPTY_LIST;
   applying: readonly ApplyTask[] = SHARED_EMPTY_LIST;
-  /** Region whose local peer must catch up before the CommitMerge at the head of `applying` can go on. */
+  /** The source Region whose local peer must catch up before this peer can apply its next entry, a CommitMerge. 0 if there is none. */
   waitsFor: RegionId = 0;
-  /** Target whose CommitMerge waits for this peer. */
+  /** The target Region whose CommitMerge waits for this peer, or 0. */
   awaitedBy: RegionId = 0;
-  /** Reads whose index the quorum gave; served once it is applied here. */
+  /** Reads whose read index a quorum has confirmed. Each is served once its index is applied here. */
   confirmed: readonly { readonly index: number; readonly read: PendingRead }[] = SHARED_EMPTY_LIST;
-  /** CDC observes this peer under this id; 0 when nobody does. */
+  /** The id under which CDC observes this peer, or 0 if it is not observed. */
   observeId = 0;
-  /** A leader asked this peer whether it is ready to take over. */
+  /** The leader's pending request to confirm that this peer is ready for a leader transfer. */
   preTransfer: Pick<PreTransfer, 'store' | 'term' | 'index' | 'mustApply'> | null = null;
   /** Pessimistic locks by encoded key (`memory-locks.ts`). */
   memoryLocks: Map<string, Lock> | null = null;
   /** Until this index is applied, new pessimistic locks go through the log. */
   locksLoggedUntil = 0;
-  /** Proposals that will renew the lease when they commit: (index, time they were proposed). */
+  /** The index and proposal time of each entry that will renew the lease when it commits. */
   leaseMarks: readonly { readonly index: number; readonly atUs: number }[] = SHARED_EMPTY_LIST;
-  /** Own proposals that, once committed, let others serve this range before they are applied here. */
+  /** The splits and merges that this leader proposed. Once committed, they let other peers serve the range before they are applied here. */
   suspects: readonly { readonly index: number; readonly why: 'split' | 'merge' }[] = SHARED_EMPTY_LIST;
   sync: SyncStatus = NOT_SYNCED;
-  /** Ticks for which this leader has had nothing to do, and who sleeps already. */
+  /** The number of ticks for which this leader has been idle. */
   quietTicks = 0;
+  /** The followers that have agreed to hibernate. */
   sleepers: readonly PeerId[] = SHARED_EMPTY_LIST;
 
-  // Now and then.
-  /** Index of the newest snapshot that it sent: the receiver has no log up to there. */
+  // Fields that are rarely read.
+  /** The index of the latest snapshot that this peer sent. The receiver has no log entries up to that index. */
   lastSnapshotSent = 0;
-  /** The stores that it does without while its leadership is forced (`unsafe-recovery.ts`). */
+  /** The failed stores that this peer excludes while it is a forced leader (`unsafe-recovery.ts`). */
   forcedWithout: readonly StoreId[] = SHARED_EMPTY_LIST;
-  /** The target as it was when it absorbed this Region on other stores; null until one of them has said so. */
+  /** The merge target as it was when it absorbed this Region on other stores. Null until one of them reports the merge. */
   mergedInto: Region | null = null;
-  /** Stores that saw the merge's target move on and want it undone (R-ROLLBACK-MAJORITY). */
+  /** The stores that saw the merge target's epoch change, and requested a rollback (R-ROLLBACK-MAJORITY). */
   rollbackVotes: readonly StoreId[] = SHARED_EMPTY_LIST;
-  /** When the first of them said so (monotonic µs). */
+  /** The time of the first rollback request (monotonic µs). */
   rollbackSinceUs = 0;
-  /** Stores of senders that this peer does not know as members: it may have slept through their coming. */
+  /** The stores of peers that are not in this peer's membership, as it may not have applied their addition yet. */
   contacts: Map<PeerId, StoreId> | null = null;
-  /** As a leader, the agent through which it last sent entries to a store. Only the trace needs it. */
+  /** By store, the agent through which this leader last sent entries there. Only the trace needs it. */
   agents: Map<StoreId, StoreId> | null = null;
-  /** Counter of writes and moment (monotonic µs) of the last heartbeat to PD. */
+  /** The count of applied writes as of the last heartbeat to PD. */
   reportedWrites = 0;
+  /** The time of the last heartbeat to PD (monotonic µs). */
   reportedUs = 0;
-  /** When it was noticed that there is no leader (monotonic µs); null while there is one. */
+  /** The time at which the stale check first found no leader (monotonic µs). Null while there is a leader. */
   leaderMissingUs: number | null = null;
-  /** When the lease was last to be renewed without a read or a write, and under which context; null when that is over. */
+  /** The read index request in flight that renews an idle leader's lease, or null. */
   renewal: { readonly context: string; readonly startedUs: number } | null = null;
-  /** The members whose zones this leader's raft node was told, as of that edition of the zone book. */
+  /** The Region and the edition of the zone table with which this leader last assigned zones in its Raft node. */
   zonesSent: { readonly region: Region; readonly edition: number } | null = null;
-  /** What it knows of zones itself, where the store does not keep that for all. Replaced, never changed. */
+  /** This peer's own zone table, used if the store does not keep one for all peers. Replaced, never changed in place. */
   zones: ZoneBook | null = null;
-  /** When it last passed its leader's entries on (monotonic µs); 0 before. */
+  /** The time at which this peer last forwarded its leader's entries (monotonic µs), or 0 if it never has. */
   relayedUs = 0;
   readsServed = 0;
   reportedReads = 0;
-  /** Reads that this leader served lately, sampled for a split by load. */
+  /** A sample of the reads that this leader served recently, for load-based splitting. */
   load: LoadSample | null = null;
 
   constructor(
@@ -260,17 +266,17 @@ export class Peer {
     return this.role === 'leader';
   }
 
-  /** A Region without range or peers: created by a message, filled by a snapshot. */
+  /** False for a peer that a Raft message created and that has no Region metadata yet. A snapshot initializes it. */
   get initialized(): boolean {
     return this.region.peers.length > 0;
   }
 
-  /** The store of the leader this peer knows, 0 when it knows none. */
+  /** The store of the leader that this peer knows, or 0 if it knows none. */
   get leaderStore(): StoreId {
     return this.peerById(this.lead)?.storeId ?? 0;
   }
 
-  /** The store of a member, or of whoever wrote first to a peer without metadata; 0 for strangers. */
+  /** Returns the store of a member, or of another peer that has contacted this one. Returns 0 for an unknown peer. */
   storeOf(id: PeerId): StoreId {
     return this.peerById(id)?.storeId ?? this.contacts?.get(id) ?? 0;
   }
@@ -280,7 +286,7 @@ export class Peer {
     return null;
   }
 
-  /** The snapshot for `id` has arrived, or is given up. */
+  /** Records the state of the snapshot transfer to peer `id`. */
   noteSnapshot(id: PeerId, sent: SentSnapshot): void {
     (this.snapshotsSent ??= new Map()).set(id, sent);
   }

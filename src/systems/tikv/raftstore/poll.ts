@@ -24,8 +24,8 @@ import { onBecomeLeader, onCampaign } from './sync.ts';
 import { commitLazily } from './urgent.ts';
 
 /**
- * The raftstore's turn: every touched peer proposes what is queued and hands out its Ready; then messages leave per
- * store in one batch, and the disk gets one write for all peers.
+ * Runs one iteration of the raftstore loop. Each peer with work proposes its queued writes and handles its Ready. Then messages are sent in
+ * one batch per store, and the disk gets one write for all peers.
  */
 export function poll(s: Store, ctx: ActorContext): void {
   while (s.dirty.length > 0) {
@@ -59,7 +59,7 @@ function onReady(s: Store, peer: Peer, ready: Ready, ctx: ActorContext): void {
     traceAppended(s, peer, ready, ctx);
     maxTsFromLog(s, peer, ready.entries);
   }
-  // A snapshot says by itself, once it is installed, up to where everything is committed. Entries that came with it may go further.
+  // A snapshot's commit index is traced when it is installed. Entries in the same Ready may be committed beyond it.
   if (ready.snapshot !== null) {
     peer.committed = Math.max(peer.committed, ready.snapshot.index);
     peer.applyDueUs = ctx.monotonicUs();
@@ -106,7 +106,7 @@ function onStepDown(s: Store, peer: Peer, ctx: ActorContext): void {
   failReads(s, peer, ctx);
 }
 
-/** Role, term, vote or leader changed: tell the trace, PD and the observers. */
+/** Reports a change of role, term, vote or leader to the trace, PD and the observers. */
 function noticeState(s: Store, peer: Peer, ctx: ActorContext): void {
   const { raft } = peer;
   noticeVote(s, peer, ctx);
@@ -128,7 +128,7 @@ function noticeState(s: Store, peer: Peer, ctx: ActorContext): void {
     lead: raft.lead,
     leadStore: peer.storeOf(raft.lead),
   });
-  // A Region from a split has locks before it has a leader.
+  // A Region created by a split holds in-memory locks before it has a leader, and keeps them during its first election.
   if (!peer.isLeader && (wasLeader || raft.lead !== 0)) loseLocks(s, peer, ctx);
   if (raft.role === 'candidate') onCampaign(s, peer, ctx);
   if (peer.isLeader && !wasLeader) onBecomeLeader(s, peer, ctx);
@@ -168,7 +168,7 @@ function noticeCommit(s: Store, peer: Peer, ctx: ActorContext): void {
   renewLease(s, peer);
 }
 
-/** A quorum answered for everything up to the commit index: the lease counts from when that was proposed. */
+/** Renews the lease on a commit. A quorum has acknowledged the committed entries, so the lease counts from when they were proposed. */
 function renewLease(s: Store, peer: Peer): void {
   if (!peer.isLeader || !peer.raft.committedInTerm()) return;
   const isBlocked = committedUnapplied(peer, 'split') || peer.raft.isForced || peer.raft.leadTransferee !== 0;
@@ -190,7 +190,7 @@ function post(s: Store, peer: Peer, message: RaftMessage, ctx: ActorContext): vo
   const to = peer.storeOf(message.to);
   if (to === 0) return;
   if (message.type === 'MsgTimeoutNow') {
-    // The target may win at once, ignoring leases: stop trusting ours before it can.
+    // The target may win at once, regardless of leases, so this leader's lease must end first.
     peer.leaseUntilUs = 0;
     peer.leaseSuspect = true;
     peer.leaseMarks = SHARED_EMPTY_LIST;
@@ -210,7 +210,7 @@ function post(s: Store, peer: Peer, message: RaftMessage, ctx: ActorContext): vo
     });
   }
   const { region } = peer;
-  // What an agent passes on is its leader's: whoever gets it answers there.
+  // A message that an agent forwards keeps the leader as its sender, so that the receiver replies to the leader.
   const relayed = message.from !== peer.id;
   const fromStore = relayed ? peer.storeOf(message.from) : s.storeId;
   if (fromStore === 0) return;
@@ -232,7 +232,7 @@ function post(s: Store, peer: Peer, message: RaftMessage, ctx: ActorContext): vo
   if (message.type === 'MsgSnap')
     peer.noteSnapshot(message.to, { term: message.term, leftUs: bytes > 0 ? null : ctx.monotonicUs() });
   if (message.type === 'MsgSnap' && bytes > 0) {
-    // Read from the engine and sent at a limited rate, one after the other: it must not starve the rest.
+    // Snapshots are read and sent one at a time at a limited rate, so that they do not starve other traffic.
     const work: SnapshotWork = { kind: 'snapshot', to, item };
     ctx.enqueue('snapshot', work, snapshotUs(s, bytes), peer.tag);
   } else toOutbox(s, to, item);
@@ -243,7 +243,7 @@ function toOutbox(s: Store, to: StoreId, item: RegionRaftMessage): void {
   s.outbox.set(to, appendedTo(s.outbox.get(to) ?? SHARED_EMPTY_LIST, item));
 }
 
-/** A snapshot has been read: it leaves with the next batch. */
+/** Sends a snapshot once it has been read from the engine. */
 export function onSnapshotRead(s: Store, work: SnapshotWork, ctx: ActorContext): void {
   onSnapshotLeft(s, work.item, ctx);
   toOutbox(s, work.to, work.item);
@@ -286,7 +286,7 @@ function queueWrite(s: Store, peer: Peer, message: RaftMessage): void {
   });
 }
 
-/** One fsync at a time; whatever gathers while it runs goes into the next. */
+/** Starts an fsync unless one is running. Writes that are queued meanwhile go into the next fsync. */
 function startWrite(s: Store, ctx: ActorContext): void {
   if (s.writing || s.writeQueue.length === 0) return;
   const writes = s.writeQueue;
@@ -306,7 +306,7 @@ function writeBytes(write: RaftWrite): number {
   return bytes;
 }
 
-/** The fsync is done: storage is brought up to date, then the answers that waited for it go out. */
+/** Completes an fsync: updates each peer's Raft storage, then delivers the responses that waited for persistence. */
 export function onWritten(
   s: Store,
   batch: WriteBatch,
@@ -350,7 +350,7 @@ export type SnapshotInstaller = (
   ctx: ActorContext,
 ) => void;
 
-/** Answers that waited for storage: the peer's own are stepped, others leave with the next flush. */
+/** Delivers responses that waited for storage. Those to the peer itself go to its Raft node, and the others to the outbox. */
 export function deliver(s: Store, peer: Peer, responses: readonly RaftMessage[], ctx: ActorContext): void {
   for (const response of responses) {
     if (response.to === peer.id) {

@@ -17,7 +17,7 @@ import { traceTxn } from './trace-txn.ts';
 import { persistFirst } from './unpersisted.ts';
 import { commitEagerly } from './urgent.ts';
 
-/** The storage layer's worker is done with a stamped write: it waits for the raftstore's turn. */
+/** Queues a write that the storage layer's worker has finished, to be proposed at the next poll. */
 export function onStorageWork(s: Store, work: ProposalWork, ctx: ActorContext): void {
   const peer = s.peers.get(work.region);
   if (peer === undefined || peer.id !== work.peer) {
@@ -28,7 +28,7 @@ export function onStorageWork(s: Store, work: ProposalWork, ctx: ActorContext): 
   s.touch(peer, ctx);
 }
 
-/** Stamped writes enter the log (S5), or are refused if the world moved on since they were stamped. */
+/** Proposes the queued writes (S5). Rejects those whose leader, term or epoch has changed since they got their timestamps. */
 export function proposeWrites(s: Store, peer: Peer, ctx: ActorContext): void {
   const { writes } = peer;
   peer.writes = SHARED_EMPTY_LIST;
@@ -67,15 +67,15 @@ export function proposeWrites(s: Store, peer: Peer, ctx: ActorContext): void {
 }
 
 /**
- * Generation `hlc` stamps here, in the raftstore, and tracks the write from here on: no resolved ts of this store
- * reaches it before it is applied. A lock-free store stamps here too, and tracks nothing. Null: the write got no timestamp.
+ * Assigns a write's timestamp in the raftstore, or returns null if it cannot. Generation `hlc` also takes a memory lock, so that this
+ * store's resolved ts stays below the write until it is applied. A lock-free store takes no lock.
  */
 function stampAtPropose(s: Store, peer: Peer, write: PendingWrite, ctx: ActorContext): PendingWrite | null {
-  // A transaction has its timestamps from PD.
+  // A transaction already has its timestamps from PD.
   if (write.command.type === 'txn') return write;
   const { version, request, pairs } = write.command;
   const region = peer.region.id;
-  // The store may have been elected again since the storage layer looked.
+  // The peer may have been re-elected since the storage layer's check.
   if (s.rules.syncGate && !peer.sync.synced) {
     failWrite(s, region, write, { type: 'MaxTimestampNotSynced' }, ctx);
     return null;
@@ -98,7 +98,7 @@ function stampAtPropose(s: Store, peer: Peer, write: PendingWrite, ctx: ActorCon
   return { ...write, command: writeCommand(version, request, ts, stamped) };
 }
 
-/** Timestamps came, or did not, for a write that found the cache used up as it was to be proposed. */
+/** Retries or fails a write that found the timestamp cache empty at its proposal, once the cache's renewal has ended. */
 export function onProposalBatch(
   s: Store,
   work: ProposalWork,
@@ -111,8 +111,8 @@ export function onProposalBatch(
 }
 
 /**
- * The raw writes that a peer has proposed and not applied, each with the largest resolved ts that it allows. Where they are
- * stamped at propose, the first has the smallest.
+ * Yields the raw writes that a peer has proposed but not applied, each with the largest resolved ts that it allows. If timestamps are
+ * assigned at the proposal, the first write has the smallest.
  */
 export function* unappliedWrites({ proposals, region }: Peer): Generator<KeyGuard, undefined> {
   for (const { write } of proposals) {
@@ -122,7 +122,7 @@ export function* unappliedWrites({ proposals, region }: Peer): Generator<KeyGuar
   }
 }
 
-/** Why a stamped write may no longer be proposed. */
+/** Returns the error for a write that may no longer be proposed, or null. */
 function refusal(s: Store, peer: Peer, write: PendingWrite): RegionError | null {
   if (peer.raft.role !== 'leader') return notLeader(peer);
   if (peer.raft.isForced) return { type: 'ProposalDropped' };
@@ -155,7 +155,7 @@ export function failWrite(
   else s.atomicServer?.onWriteDone(write.atomic, TS_ZERO, error, ctx);
 }
 
-/** Nothing more will come of this write: resolved ts may pass it. */
+/** Releases the memory lock of a write that was applied or has failed, so that the resolved ts may advance past it. */
 export function dropGuard(s: Store, region: RegionId, write: PendingWrite, ctx: ActorContext): void {
   if (!s.locks.unlock(write.command.ts)) return;
   ctx.trace({ kind: 'raw.unlocked', store: s.storeId, region, request: write.request, ts: write.command.ts });
@@ -194,14 +194,14 @@ function traceProposed(
   });
 }
 
-/** When this index commits, a quorum was with us at this moment. */
+/** Records the time of a proposal. When its index commits, the lease is renewed from that time. */
 export function markLease(peer: Peer, index: number, ctx: ActorContext): void {
   peer.leaseMarks = appendedTo(peer.leaseMarks, { index, atUs: ctx.monotonicUs() });
 }
 
-/** Proposes an admin command on the leader; false when raft refuses it now. */
+/** Proposes an admin command on the leader. Returns false if the proposal is dropped. */
 export function proposeAdmin(s: Store, peer: Peer, command: Command, ctx: ActorContext): boolean {
-  // A forced leader begins nothing new.
+  // A forced leader proposes no admin command except the rollback of a merge.
   if (peer.raft.isForced && command.type !== 'rollback-merge') return false;
   if (peer.raft.propose(command) !== 'ok') return false;
   const index = peer.raft.lastIndex;
@@ -209,7 +209,7 @@ export function proposeAdmin(s: Store, peer: Peer, command: Command, ctx: ActorC
   commitEagerly(peer);
   if (command.type === 'prepare-merge') persistFirst(peer, index);
   if (command.type === 'split') peer.suspects = [...unappliedSuspects(peer), { index, why: 'split' }];
-  // Off, the lease goes on until the merge is applied here (tikv#8056).
+  // Without R-LEASE-SUSPECT-EARLY, the lease lasts until the PrepareMerge is applied here (tikv#8056).
   if (command.type === 'prepare-merge' && s.rules.leaseSuspectEarly)
     peer.suspects = [...unappliedSuspects(peer), { index, why: 'merge' }];
   s.touch(peer, ctx);

@@ -6,43 +6,43 @@ import type { Peer, ReadContinuation } from './peer.ts';
 import type { Store } from './state.ts';
 
 /**
- * For how long this peer may still answer reads alone; 0 when it may not. Reads, frames and the inspector all ask here, and it changes
- * nothing.
+ * Returns the time for which this peer may still serve reads locally, or 0. Reads, frames and the inspector all use this function, which
+ * has no side effects.
  *
- * After MsgTimeoutNow a read index does not restore the lease, even once the transfer is given up: its answers may be older than the
- * target's election, or the target may campaign only now. A later commit does, since a quorum then has a longer log than the target had
+ * After MsgTimeoutNow a read index does not restore the lease, even once the transfer is aborted: its responses may predate the target's
+ * election, or the target may campaign only now. A later commit does restore it, since a quorum then has a longer log than the target had
  * (TiKV `Lease::suspect`).
  */
 export function leaseLeftUs(peer: Peer, nowUs: number): number {
   return peer.leaseSuspect || !leaseRuns(peer, nowUs) ? 0 : peer.leaseUntilUs - nowUs;
 }
 
-/** It leads, has applied its own term, is no source of a merge, and its lease has not run out. */
+/** True if the peer is the leader, has applied an entry of its term, is not the source of a merge, and has an unexpired lease. */
 function leaseRuns(peer: Peer, nowUs: number): boolean {
   if (!peer.isLeader || peer.appliedTerm !== peer.raft.term || peer.mergeState !== null) return false;
   return nowUs < peer.leaseUntilUs && !committedUnapplied(peer, 'merge');
 }
 
-/** True when this leader may answer a read alone. */
+/** True if this leader may serve a read locally, under its lease. */
 export function leaseHolds(peer: Peer, ctx: ActorContext): boolean {
   return leaseLeftUs(peer, ctx.monotonicUs()) > 0;
 }
 
-/** A suspect lease will do: the write must still commit in this term. */
+/** True if the lease allows a write. A suspect lease is enough, because the write must still commit in this term. */
 export function leaseAdmitsWrite(peer: Peer, ctx: ActorContext): boolean {
   return leaseRuns(peer, ctx.monotonicUs());
 }
 
-/** The splits and merges that this leader has proposed and not yet applied. */
+/** Returns the splits and merges that this leader has proposed and not yet applied. */
 export function unappliedSuspects({ suspects, appliedIndex }: Peer): Peer['suspects'] {
   return suspects.length === 0 ? suspects : suspects.filter(({ index }) => index > appliedIndex);
 }
 
 /**
- * A split or PrepareMerge of this leader is committed and not applied here, and followers may have learnt it from us (TiKV
- * `on_leader_commit_idx_changed`). After a PrepareMerge the target may serve writes at once: the lease ends before any follower learns
- * the commit index (tikv#8056). The Regions of a split elect nobody elsewhere before an election timeout, which is longer than a
- * lease: this one lasts, and is not renewed.
+ * True if this leader's split or PrepareMerge is committed but not applied here, so followers may apply it first (TiKV
+ * `on_leader_commit_idx_changed`). After a PrepareMerge the target may serve writes at once, so the lease ends before any follower learns
+ * the commit index (tikv#8056). After a split the lease stays valid but is not renewed: the new Regions elect no leader elsewhere before an
+ * election timeout, which is longer than a lease.
  */
 export function committedUnapplied(peer: Peer, why: 'split' | 'merge'): boolean {
   return peer.suspects.some(
@@ -50,7 +50,7 @@ export function committedUnapplied(peer: Peer, why: 'split' | 'merge'): boolean 
   );
 }
 
-/** A read that the lease lets this leader answer at once: traced before anybody can see the answer. */
+/** Traces a read served under the lease. Must be called before the reply is sent. */
 export function traceLeaseRead(s: Store, peer: Peer, ctx: ActorContext): void {
   ctx.trace({ kind: 'raft.lease-read', region: peer.region.id, store: s.storeId, term: peer.raft.term });
 }
@@ -64,8 +64,8 @@ export function readIndex(s: Store, peer: Peer, then: ReadContinuation, ctx: Act
 }
 
 /**
- * Without reads or writes the lease would run out, and the next read would have to ask the quorum: a leader that is awake
- * asks it before, when a quarter of the lease is left (raftstore.renew-leader-lease-advance-duration).
+ * Renews an idle leader's lease with a read index when a quarter of it is left, unless the leader hibernates
+ * (raftstore.renew-leader-lease-advance-duration). Otherwise the lease would expire, and the next read would wait for a quorum.
  */
 export function renewInQuiet(s: Store, peer: Peer, ctx: ActorContext): void {
   const { leaderLeaseUs } = s.options.config.raft;
@@ -83,12 +83,12 @@ export function renewInQuiet(s: Store, peer: Peer, ctx: ActorContext): void {
 
 function extendLease(s: Store, peer: Peer, startedUs: number): void {
   const until = startedUs + s.options.config.raft.leaderLeaseUs;
-  // Whoever takes over may lead already, and need not have waited for this lease.
+  // After a split or during a transfer, another peer may already be the leader without having waited for this lease to expire.
   if (committedUnapplied(peer, 'split') || peer.raft.leadTransferee !== 0) return;
   if (peer.isLeader && until > peer.leaseUntilUs) peer.leaseUntilUs = until;
 }
 
-/** The quorum answered: the reads are served when their index is applied here. */
+/** Handles read indexes that a quorum has confirmed. Each read is served once its index is applied here. */
 export function onReadStates(s: Store, peer: Peer, states: readonly ReadState[], ctx: ActorContext): void {
   for (const state of states) {
     if (state.context === peer.renewal?.context) {
@@ -106,7 +106,7 @@ export function onReadStates(s: Store, peer: Peer, states: readonly ReadState[],
   serveReads(s, peer, ctx);
 }
 
-/** Serves what the applied index has reached. */
+/** Serves the confirmed reads whose index has been applied. */
 export function serveReads(s: Store, peer: Peer, ctx: ActorContext): void {
   if (peer.confirmed.length === 0) return;
   const ready = peer.confirmed.filter((c) => c.index <= peer.appliedIndex);
@@ -115,7 +115,7 @@ export function serveReads(s: Store, peer: Peer, ctx: ActorContext): void {
   for (const { read } of ready) s.readServer?.onReadReady(peer, read.then, ctx);
 }
 
-/** Leadership is lost, or the peer itself: nobody will answer what still waits. */
+/** Fails all pending reads, after the peer has lost its leadership or was destroyed. */
 export function failReads(s: Store, peer: Peer, ctx: ActorContext, error = notLeader(peer)): void {
   const waiting = [...peer.reads, ...peer.confirmed.map((c) => c.read)];
   peer.reads = SHARED_EMPTY_LIST;

@@ -8,7 +8,7 @@ import type { Store } from './state.ts';
 
 /**
  * Region-Max-TS orders raw writes in the design that was proposed first (docs/protocols/timestamps.md#hybrid-clocks): every
- * replica knows the largest timestamp of its Region, and a new leader lifts the clock of its store above it.
+ * replica knows the largest timestamp of its Region, and a new leader advances its store's clock above it.
  *
  *     entries appended ──R-RMT-APPENDED──┐
  *     entries applied ───────────────────┤
@@ -16,12 +16,12 @@ import type { Store } from './state.ts';
  *     split: the parent's ──R-RMT-SPLIT──┤               ──CommitMerge: R-RMT-MERGE───▶
  *     merge: the larger ──R-RMT-MERGE────┘
  *
- * A resolved ts is in no log, so it needs a way of its own (R-HLC-RESOLVED). The majority that confirms it and the one that elects the
+ * A resolved ts is in no log, so it is propagated separately (R-HLC-RESOLVED). The majority that confirms it and the one that elects the
  * next leader have a store in common:
  *
  *     leader ──CheckLeader──▶ follower ──every Raft message, also its vote──▶ next leader: clock := max(clock, resolved ts + 1)
  *
- * The generation that shipped keeps the number too, for the page, and needs none of this.
+ * The generation that shipped needs none of this, but tracks the number too, for the page.
  */
 
 export function raiseMaxTs(peer: Peer, ts: Ts, from: MaxTsOrigin = 'log'): void {
@@ -31,8 +31,8 @@ export function raiseMaxTs(peer: Peer, ts: Ts, from: MaxTsOrigin = 'log'): void 
 }
 
 /**
- * Entries entered this peer's log. A new leader may hold entries that are committed and not yet applied here, so
- * counting only what was applied is a race.
+ * Raises the Region's max ts for appended entries. Counting only applied entries would be a race, because a new leader may hold committed
+ * entries that it has not applied yet.
  */
 export function maxTsFromLog(s: Store, peer: Peer, entries: readonly Entry[]): void {
   if (s.timestamps.clock === null || !s.rules.rmtAppended) return;
@@ -42,7 +42,7 @@ export function maxTsFromLog(s: Store, peer: Peer, entries: readonly Entry[]): v
   }
 }
 
-/** Without the rule, the store's own clock stands in for what it has not seen. */
+/** Raises the Region's max ts to that of a snapshot. Without R-RMT-SNAP, the store's own hybrid clock is used instead. */
 export function maxTsFromSnapshot(s: Store, peer: Peer, sent: Ts): void {
   const { clock } = s.timestamps;
   raiseMaxTs(peer, clock === null || s.rules.rmtSnap ? sent : clock.now, 'snapshot');
@@ -56,7 +56,7 @@ export function maxTsAfterMerge(s: Store, target: Peer, source: Peer): void {
   if (s.timestamps.clock === null || s.rules.rmtMerge) raiseMaxTs(target, source.maxTs, 'merge');
 }
 
-/** The peer was elected, or absorbed a Region as leader: from now on it stamps above everything its Region holds. */
+/** Advances the hybrid clock above the Region's max ts, when the peer is elected or absorbs a Region as its leader. */
 export function leadClock(s: Store, peer: Peer, rule: boolean, ctx: ActorContext): void {
   const { clock } = s.timestamps;
   if (clock === null) return;
@@ -71,7 +71,9 @@ export function leadClock(s: Store, peer: Peer, rule: boolean, ctx: ActorContext
   });
 }
 
-/** `ts` may be published as a resolved ts: this store stamps nothing at or below it, and passes it on. */
+/**
+ * Records that `ts` may be published as a resolved ts. This store then assigns only larger timestamps, and passes `ts` on to other stores.
+ */
 export function notePromised(s: Store, ts: Ts): void {
   if (s.rules.hlcResolved) s.timestamps.promise(ts);
 }

@@ -7,11 +7,11 @@ import type { RegionRaftMessage } from '../msg.ts';
 import type { Peer } from './peer.ts';
 import type { LogRead, Store } from './state.ts';
 
-/** What the raftstore does only where replicas pass entries on (docs/protocols/follower-replication.md). */
+/** The raftstore's support for follower replication, in which replicas forward entries (docs/protocols/follower-replication.md). */
 
 const ASK_BYTES = 32;
 
-/** Soon again while some store is unknown, as after the start; then on a rhythm, because labels change. */
+/** Asks PD for the stores' zones. Repeats at every tick while a zone is unknown, and periodically after that, because labels change. */
 export function askZones(s: Store, ctx: ActorContext): void {
   const ask: GetStores = { kind: 'pd.get-stores', bytes: ASK_BYTES };
   s.sendPd(ask, ctx);
@@ -30,7 +30,7 @@ export function onZones(s: Store, { stores }: GetStoresResponse): void {
   s.meter.zoneNews += s.peers.size;
 }
 
-/** A leader's raft node hears of the zones of all members whenever these or the book changed. */
+/** Passes the members' zones to a leader's Raft node, if the membership or the zone table has changed. */
 export function tellZones(s: Store, peer: Peer): void {
   const { region, raft, zonesSent } = peer;
   const zones = s.options.config.replication.zonesIn === 'store' ? s.zones : peer.zones;
@@ -42,8 +42,8 @@ export function tellZones(s: Store, peer: Peer): void {
 }
 
 /**
- * What is applied drops out of memory, except on a leader, who keeps it for those that lag. Reads that raft wants begin; they
- * take their turn in a lane of their own.
+ * Starts the log reads that Raft has requested, which queue in their own lane. Applied entries must be read from disk, except on a leader,
+ * which keeps them in memory for lagging followers.
  */
 export function readLog(s: Store, peer: Peer, ctx: ActorContext): void {
   const { raft, storage, region } = peer;
@@ -69,14 +69,14 @@ export function onLogRead(s: Store, { region, peer: id, fetch }: LogRead, ctx: A
   s.touch(peer, ctx);
 }
 
-/** An agent may have yet to apply the change that brought a target in. */
+/** Records the stores of a broadcast's targets, because the agent may not have applied the change that added them. */
 export function learnTargets(peer: Peer, { message }: RegionRaftMessage, stores: readonly StoreId[]): void {
   message.responses.forEach(({ to }, i) => {
     if (peer.peerById(to) === null) (peer.contacts ??= new Map()).set(to, stores[i] ?? 0);
   });
 }
 
-/** A message is about to leave for store `to`, in the name of the peer on store `from`. */
+/** Traces and meters a message that is about to be sent to store `to` on behalf of the peer on store `from`. */
 export function onPosting(
   s: Store,
   peer: Peer,
@@ -94,7 +94,7 @@ export function onPosting(
   );
   if (from === s.storeId) traceAgents(s, peer, message, to, ctx);
   if (message.type === 'MsgBroadcast' && head?.type === 'MsgSnap') {
-    // Whether or not the neighbour sends it: what does not arrive is tried again.
+    // Count the snapshot as sent, whether or not the neighbour sends it. If it does not arrive, it is retried.
     peer.noteSnapshot(head.to, { term: head.term, leftUs: ctx.monotonicUs(), delegated: true });
   } else if (message.type === 'MsgBroadcastResp') s.meter.countAction('snapshot-refused');
   else if (message.type === 'MsgSnap' && from !== s.storeId) s.meter.countAction('snapshot');
@@ -123,7 +123,7 @@ function meterAppend(s: Store, peer: Peer, message: RaftMessage, from: StoreId, 
     return;
   }
   const cause = peer.raft.whyDirect(message.to);
-  // Where the others ask for entries, whoever has them for all gets them as an ordinary append.
+  // In pull mode, the follower from which the others fetch entries gets them in an ordinary append, so that is not counted as direct.
   if (cause === null && s.options.config.replication.mode === 'pull') return;
   traffic.countDirect(cause ?? 'catching-up');
 }

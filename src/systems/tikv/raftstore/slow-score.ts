@@ -1,20 +1,22 @@
-/** Disk writes judged at each tick of raft; after so many ticks the score is new. TiKV looks ten times a second, for 3 s. */
+/**
+ * The number of Raft ticks between updates of the score. Disk latency is sampled at each tick; TiKV samples ten times a second, for 3 s.
+ */
 const ROUND_TICKS = 3;
-/** Of the writes of a round, this part may be slow before the score doubles. */
+/** The share of slow samples in a round at which the score doubles. A smaller share raises it proportionally. */
 const TOLERATED = 0.1;
-/** Without a slow write a score of 100 takes so many ticks to fall to 1: 5 min. */
+/** The number of ticks without a slow write in which the score falls from 100 to 1 (5 min). */
 const RECOVERY_TICKS = 300;
 
 /**
- * How slow a store finds its own disk, 1 to 100 (tikv: components/health_controller/src/slow_score.rs): it doubles while writes are
- * slow and falls slowly afterwards. PD hears of it in heartbeats.
+ * A store's rating of its own disk's slowness, from 1 to 100 (tikv: components/health_controller/src/slow_score.rs). The score doubles
+ * while writes are slow, and falls slowly afterwards. Store heartbeats report it to PD.
  */
 export class SlowScore {
   private value = 1;
   private ticks = 0;
   private slow = 0;
   private total = 0;
-  /** A write is under way since then (monotonic µs); null: none is. */
+  /** The start time of the write in progress (monotonic µs), or null if there is none. */
   private sinceUs: number | null = null;
   private slowestUs = 0;
 
@@ -31,7 +33,7 @@ export class SlowScore {
     this.sinceUs = null;
   }
 
-  /** Writes that take `limitUs` are slow. True when a round has ended with the worst score. */
+  /** Takes a sample, in which a write of `limitUs` or longer counts as slow. Returns true if a round has ended with the maximum score. */
   tick(nowUs: number, limitUs: number): boolean {
     const waitedUs = this.sinceUs === null ? 0 : nowUs - this.sinceUs;
     this.total++;

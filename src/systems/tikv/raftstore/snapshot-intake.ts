@@ -4,8 +4,8 @@ import type { RegionRaftMessage } from '../msg.ts';
 import type { Store } from './state.ts';
 
 /**
- * The snapshot rate holds for what a store receives too (tikv: components/raftstore/src/store/snap.rs). A store writes a snapshot while it
- * is being sent, so one alone waits for nothing. Those of several senders take turns.
+ * The snapshot rate limit also applies to receiving (tikv: components/raftstore/src/store/snap.rs). A store writes a snapshot as it
+ * arrives, so a single one is not delayed, but snapshots from several senders queue.
  */
 
 export interface IntakeTimer {
@@ -13,10 +13,10 @@ export interface IntakeTimer {
   readonly item: RegionRaftMessage;
 }
 
-/** Smaller snapshots pass at once: they would wait for a few milliseconds at most. */
+/** Snapshots below this size are not rate-limited, as they would wait a few milliseconds at most. */
 const PACED_FROM_BYTES = MIB;
 
-/** True when the message is not for Raft now: a snapshot that waits for its turn, or a probe that would only bring a second one. */
+/** True if the message is withheld from Raft: a snapshot that must queue, or an append that would only cause a second snapshot. */
 export function heldByIntake(s: Store, item: RegionRaftMessage, ctx: ActorContext): boolean {
   const { type, snapshot } = item.message;
   if (type === 'MsgApp') return s.incoming.length > 0 && s.incoming.includes(item.region);
@@ -31,7 +31,7 @@ export function heldByIntake(s: Store, item: RegionRaftMessage, ctx: ActorContex
   return true;
 }
 
-/** The snapshot has had its turn; returns its message. */
+/** Removes a written snapshot from the receive queue, and returns its message. */
 export function leaveIntake(s: Store, { item }: IntakeTimer): RegionRaftMessage {
   s.incoming = s.incoming.toSpliced(s.incoming.indexOf(item.region), 1);
   return item;

@@ -18,8 +18,8 @@ import type { Store } from './state.ts';
 const SNAPSHOT_OVERHEAD_BYTES = 256;
 
 /**
- * A follower has fallen behind the log: take a picture of the Region as it is applied here. Not of one that is being merged: whoever
- * got the picture would know of no merge, and take its end or its rollback for nothing. The follower asks again.
+ * Takes a snapshot of the Region at its applied index, for a follower that needs compacted entries. Returns false for the source of a
+ * merge: the receiver would not know of the merge, and would ignore its commit or rollback. The snapshot is requested again later.
  */
 export function makeWantedSnapshot(s: Store, peer: Peer): boolean {
   if (peer.mergeState !== null) return false;
@@ -36,10 +36,10 @@ export function makeWantedSnapshot(s: Store, peer: Peer): boolean {
 }
 
 /**
- * Whether a snapshot may come in: its range must be free here. A Region whose whole range a newer version now covers
- * is stale by construction (authority over a range only ever moves to higher versions) and makes room; one that is
- * only cut by it has a split or merge still to apply, so the snapshot has to come again later, unless it is known
- * to have been merged into the snapshot's Region.
+ * True if a snapshot may be accepted, which requires its range to be free on this store. A local Region that the snapshot covers entirely
+ * at a newer version is stale (a range only ever passes to higher versions), and is destroyed. A Region that only overlaps still has a
+ * split or merge to apply, so the snapshot must be sent again later, unless that Region is known to have been merged into the snapshot's
+ * Region.
  */
 export function admitSnapshot(s: Store, snapshot: Snapshot, regionId: number, ctx: ActorContext): boolean {
   const incoming = (snapshot.data as RegionSnapshot | null)?.region;
@@ -54,7 +54,7 @@ export function admitSnapshot(s: Store, snapshot: Snapshot, regionId: number, ct
     ctx.sometimes('raft.snapshot-overlaps-peer', true, regionId);
     return false;
   }
-  // Until the snapshot is durable a crash must find both as they were (R-MERGE-ATOMIC-DESTROY).
+  // Until the snapshot is durable, a crash must leave both this peer and the overlapped ones intact (R-MERGE-ATOMIC-DESTROY).
   if (!s.rules.mergeAtomicDestroy) clearWay(s, overlapping, ctx);
   return true;
 }
@@ -63,7 +63,7 @@ function clearWay(s: Store, stale: readonly Peer[], ctx: ActorContext): void {
   for (const peer of stale) destroyPeer(s, peer, ['gone.range-taken'], ctx, 'overtaken');
 }
 
-/** The snapshot is durable: log, metadata and data of the Region are replaced together. */
+/** Installs a snapshot that is now durable, replacing the Region's log, metadata and data together. */
 export function installSnapshot(s: Store, peer: Peer, snapshot: Snapshot, ctx: ActorContext): void {
   const { region, data, maxTs, gcSafePoint, size } = snapshot.data as RegionSnapshot;
   if (!peer.storage.applySnapshot(snapshot)) return;
@@ -107,7 +107,7 @@ export function installSnapshot(s: Store, peer: Peer, snapshot: Snapshot, ctx: A
   s.replicaReads?.onSnapshot(peer, ctx);
 }
 
-/** What the peer held outside of its new range belongs to others now; they bring it with their own snapshots. */
+/** Deletes the peer's data outside its new range. That data now belongs to other Regions, which bring it in their own snapshots. */
 function clearOutside(s: Store, before: Region, after: Region): void {
   if (before.peers.length === 0) return;
   const held = [...s.peers.values()].filter((p) => p.region.id !== after.id && p.initialized);
@@ -127,8 +127,9 @@ function outside(before: KeyRange, after: KeyRange): KeyRange[] {
 }
 
 /**
- * However long a snapshot waits for its turn, it is not lost: only a failed transfer is (tikv: src/server/raft_client.rs). A receiver
- * may still drop one that has arrived, so after this long without an answer the leader asks, and sends another only if it is missing.
+ * The number of ticks without a response to a sent snapshot after which the leader probes the follower, which may have dropped it. The
+ * leader sends another snapshot only if it is missing. Time in the queue does not count: a queued snapshot is never lost, only a failed
+ * transfer is (tikv: src/server/raft_client.rs).
  */
 const SNAPSHOT_PROBE_TICKS = 30;
 
@@ -148,7 +149,7 @@ export function checkSnapshots(s: Store, peer: Peer, ctx: ActorContext): void {
   }
 }
 
-/** The connection to a peer broke, and took with it a snapshot that had left. */
+/** Reports a sent snapshot as failed, after the connection to its receiver broke. */
 export function failSnapshot(peer: Peer, id: PeerId): void {
   const sent = peer.snapshotsSent?.get(id);
   if (sent === undefined || sent.leftUs === null || sent.delegated === true) return;

@@ -14,8 +14,8 @@ import { INIT_TERM } from './state.ts';
 import type { Store } from './state.ts';
 
 /**
- * BatchSplit at apply: the parent keeps the last part, every part gets the parent's version plus the
- * number of new Regions, and on the parent's leader the new peers campaign at once.
+ * Applies a BatchSplit. The parent keeps the rightmost part, and every part gets the parent's version plus the number of new Regions. On
+ * the store of the parent's leader, the new peers campaign at once.
  */
 export function applySplit(
   s: Store,
@@ -61,8 +61,8 @@ export function applySplit(
 }
 
 /**
- * The parent's former leader handed over before it had applied the split: nobody campaigned for the new Regions, and they
- * would wait for an election timeout (tikv#12410).
+ * Campaigns for the new Regions of a split if the parent's former leader stepped down before applying it. No peer has campaigned for them
+ * then, and they would wait for an election timeout (tikv#12410).
  */
 export function campaignForParts(s: Store, parent: Peer, ctx: ActorContext): void {
   for (const id of parent.unled) {
@@ -75,14 +75,14 @@ export function campaignForParts(s: Store, parent: Peer, ctx: ActorContext): voi
   parent.unled = SHARED_EMPTY_LIST;
 }
 
-/** Null when the Region is known to be gone again, or came by snapshot before. */
+/** Creates this store's peer of a new Region. Returns null if that peer was already removed, or already initialized by a snapshot. */
 function createChild(s: Store, region: Region, ctx: ActorContext): Peer | null {
   const mine = region.peers.find((p) => p.storeId === s.storeId);
   const tombstone = s.tombstones.get(region.id);
   const existing = s.peers.get(region.id);
   if (existing?.initialized === true) return null;
   const buried = tombstone !== undefined && (tombstone.merged || tombstone.peer >= (mine?.id ?? 0));
-  // The Region went on without this store's peer before the split was applied here.
+  // The new Region removed this store's peer before the split was applied here.
   if (mine === undefined || buried || (existing !== undefined && existing.id > mine.id)) {
     clearUnowned(s, region);
     return null;
@@ -93,7 +93,7 @@ function createChild(s: Store, region: Region, ctx: ActorContext): Peer | null {
   return child;
 }
 
-/** Parent first, then the new Regions in key order. */
+/** Returns the parent after the split, and the new Regions in key order. */
 export function splitRegion(region: Region, command: SplitCommand): [Region, Region[]] {
   const epoch = { confVer: region.epoch.confVer, version: region.epoch.version + command.splitKeys.length };
   let startKey = region.startKey;

@@ -8,12 +8,12 @@ import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
 /**
- * A peer without a leader may have been removed, or its Region merged away, while it could not be told
+ * Checks whether a peer without a leader was removed, or its Region merged away, while it was unreachable
  * (raftstore.abnormal-leader-missing-duration, max-leader-missing-duration):
  *
  *     led ──leader lost──▶ missing ──abnormal…──▶ asks the other stores ──max…──▶ asks PD
  *      ▲                      │                         │                            │
- *      └──── a leader ────────┘          they know better: destroyed      not a member: destroyed
+ *      └──── a leader ────────┘          proven removed: destroyed        not a member: destroyed
  */
 export function checkStale(s: Store, peer: Peer, ctx: ActorContext): void {
   const { abnormalLeaderMissingUs, maxLeaderMissingUs } = s.options.config.store;
@@ -39,7 +39,10 @@ export function checkStale(s: Store, peer: Peer, ctx: ActorContext): void {
   s.sendPd(question satisfies PdMessage, ctx);
 }
 
-/** A learner never campaigns, so it remembers its leader however long that has been silent. */
+/**
+ * True if the peer is the leader or was recently contacted by one. A learner never campaigns, so it never forgets a silent leader by
+ * itself.
+ */
 function hasLeader({ raft, isLeader }: Peer): boolean {
   return isLeader || (raft.lead !== 0 && raft.electionElapsed < raft.randomizedElectionTimeout);
 }
@@ -55,32 +58,32 @@ function askOthers(s: Store, peer: Peer, ctx: ActorContext): void {
       peer: peer.id,
       store: s.storeId,
       confVer: peer.region.epoch.confVer,
-      // As long as the target is here it will absorb this peer itself.
+      // As long as the target is on this store, it will absorb this peer itself.
       mergedElsewhere: target !== 0 && s.peers.get(target) === undefined,
     };
     ctx.send(s.processOf(other.storeId), question);
   }
 }
 
-/** Another store asks: it hears only what is certain. */
+/** Handles another store's stale-peer check. Replies only if the peer is known to be removed, or its Region merged. */
 export function onCheckStalePeer(s: Store, message: CheckStalePeer, ctx: ActorContext): void {
   const { region, peer: id, store } = message;
   const peer = s.peers.get(region);
   const tombstone = s.tombstones.get(region);
   if (peer === undefined) {
     if (tombstone?.merged === true && message.mergedElsewhere) sendGc(s, region, ANY_PEER, store, ctx);
-    // It missed its own removal before the merge: no target will ever absorb it.
+    // The peer missed its own removal before the merge, so no target will ever absorb it.
     else if (wasRemovedBeforeMerge(s, region, id, message.confVer)) sendGc(s, region, id, store, ctx);
-    // It missed the whole merge, so it does not know which target to wait for.
+    // The peer missed the whole merge, so it does not know which target to wait for.
     else if (tombstone?.target !== undefined) sendGc(s, region, id, store, ctx, tombstone.target);
     return;
   }
-  // Only a leader that has applied the removal remembers it; ids rise, so a newer peer there proves it as well.
+  // Only a peer that has applied the removal remembers it. Ids only increase, so a newer peer on that store proves the removal too.
   const newer = peer.region.peers.some((p) => p.storeId === store && p.id > id);
   if (newer || peer.removed.some((gone) => gone.id === id)) sendGc(s, region, id, store, ctx);
 }
 
-/** PD's answer. A Region it does not know at all proves nothing: it may be newer than its picture. */
+/** Destroys the peer if PD's reply shows that it was removed. A Region unknown to PD proves nothing: it may be newer than PD's view. */
 export function onPeerValidated(s: Store, message: ValidatePeerResponse, ctx: ActorContext): void {
   const { known } = message;
   const peer = s.peers.get(message.region);

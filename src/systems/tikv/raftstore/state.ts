@@ -47,7 +47,7 @@ import type {
 import { bindFlagsToMidRunSwitch, ruleFlags } from '../../../model/rule-flags.ts';
 import { RAFT_RULES, STORE_RULES, type StoreRules } from './rules.ts';
 
-/** How a store is set up. Shared by all its incarnations and clones. */
+/** A store's configuration, shared by all its incarnations and clones. */
 export interface StoreOptions {
   readonly process: ProcessId;
   readonly storeId: StoreId;
@@ -57,39 +57,39 @@ export interface StoreOptions {
   readonly rules: RuleSet;
   readonly limits?: LoweredLimits | undefined;
   readonly pd: ProcessId;
-  /** All members of PD, where there are more than `pd`. */
+  /** All members of PD, if there are others besides `pd`. */
   readonly pdMembers?: readonly ProcessId[];
   /** Regions with a peer here from the start. */
   readonly bootstrap: readonly Region[];
-  /** Of these, the ones whose leader starts here. */
+  /** The bootstrap Regions whose first leader is on this store. */
   readonly campaign: readonly RegionId[];
-  /** What Regions hold at the start: it counts in their size, but is in no engine. */
+  /** The initial size of each Region. It counts towards the Region's size, but no engine holds the data. */
   readonly sizes?: ReadonlyMap<RegionId, { readonly bytes: number; readonly keys: number }>;
   /** Process of every store of the cluster. */
   readonly storeProcesses: ReadonlyMap<StoreId, ProcessId>;
-  /** The first process that listened at its address; absent: the address is new. */
+  /** The first process that listened at this store's address. Absent if the address is new. */
   readonly address?: ProcessId | undefined;
-  /** Beside its zone. */
+  /** The store's labels other than its zone. */
   readonly labels?: Labels | undefined;
-  /** Absent: it never fills. */
+  /** The disk's capacity. If absent, the disk never fills up. */
   readonly disk?: DiskSpec | undefined;
-  /** It holds learners only. */
+  /** True if the store holds only learners. */
   readonly learners?: true;
-  /** In place of the cluster's setting. */
+  /** Overrides the cluster's setting for the resolved ts of raw writes. */
   readonly rawResolvedTs?: RawResolvedTs;
-  /** False: it expects no raw keys, and asks PD for each timestamp. */
+  /** False if the store expects no raw keys, and so asks PD for each timestamp instead of caching them. */
   readonly cachesTimestamps?: boolean;
-  /** It serves reads on followers too (`replica-reads/`). */
+  /** True if the store also serves reads on followers (`replica-reads/`). */
   readonly hasReaders?: true;
-  /** It has no disk any more. */
+  /** True if the store has lost its disk. */
   readonly diskLost?: true;
-  /** Where the values of all stores are kept: replicas have the same ones. */
+  /** The pool of values that all stores share, since replicas hold the same values. */
   readonly strings: StringPool;
-  /** This store's stream of chance, for election timeouts; forked per peer. */
+  /** This store's random number generator for election timeouts, forked for each peer. */
   readonly rng: Rng;
 }
 
-/** What a flush of the disk makes durable for one peer. */
+/** The Raft state that one fsync persists for one peer. */
 export interface RaftWrite {
   readonly region: RegionId;
   readonly peer: PeerId;
@@ -102,13 +102,13 @@ export interface RaftWrite {
   readonly responses: readonly RaftMessage[];
 }
 
-/** One fsync: what all peers of the store had to write (group commit). */
+/** The writes of all the store's peers that share one fsync (group commit). */
 export interface WriteBatch {
   readonly kind: 'raft-log';
   readonly writes: readonly RaftWrite[];
 }
 
-/** A batch that observers hear of only after its clients were answered (R-OBSERVE-BEFORE-ACK off). */
+/** An applied batch that is reported to the observers only after its clients got their replies (without R-OBSERVE-BEFORE-ACK). */
 export interface LateObservation {
   readonly kind: 'observe';
   readonly region: RegionId;
@@ -124,14 +124,14 @@ export interface ApplyWork {
   readonly responses: readonly RaftMessage[];
 }
 
-/** A snapshot on its way from the engine to another store. */
+/** A snapshot that is queued to be read from the engine and sent to another store. */
 export interface SnapshotWork {
   readonly kind: 'snapshot';
   readonly to: StoreId;
   readonly item: RegionRaftMessage;
 }
 
-/** Entries on their way from the disk, to be passed on. */
+/** A queued read of log entries from disk, which are to be sent to another peer. */
 export interface LogRead {
   readonly kind: 'log-read';
   readonly region: RegionId;
@@ -139,21 +139,21 @@ export interface LogRead {
   readonly fetch: LogFetch;
 }
 
-/** What is left of destroyed peers of a Region. Durable. */
+/** The record of a Region's destroyed peers on this store. Durable. */
 export interface Tombstone {
-  /** The newest peer destroyed here; ids rise, so a higher one may come again. */
+  /** The id of the newest peer destroyed here. Ids only increase, so a peer with a higher id may still be created. */
   readonly peer: PeerId;
-  /** The Region itself is gone. */
+  /** True if the Region itself was merged away. */
   readonly merged: boolean;
-  /** The Region as it was then. */
+  /** The Region's metadata at the time of the merge. */
   readonly last?: Region;
-  /** What it was merged into. */
+  /** The Region that this one was merged into. */
   readonly target?: Region | undefined;
 }
 
 export type MemberStep = Extract<Step, { type: 'change-peer' | 'enter-joint' | 'leave-joint' }>;
 
-/** A step of PD's that waits for its moment: tried at every tick. */
+/** A membership change from PD that cannot be proposed yet, and is retried at every tick. */
 export interface PendingConfChange {
   readonly step: MemberStep;
   readonly epoch: RegionEpoch;
@@ -166,7 +166,7 @@ export const INIT_INDEX = 5;
 export const INIT_TERM = 5;
 
 /**
- * Everything a store holds. Behaviour is in functions, one idea a file, that take this and a context:
+ * All state of a store. The behaviour is in functions that take this state and a context, one topic per file:
  *
  *     raft.batch / client / PD ──▶ peers (step, writes) ──▶ poll ──▶ disk, apply lane, other stores
  *                                        ▲                              │
@@ -175,44 +175,45 @@ export const INIT_TERM = 5;
 export class Store {
   readonly options: StoreOptions;
   readonly rules: StoreRules;
-  /** The streams of its raft nodes are forked from this. */
+  /** The generator from which the store's Raft nodes fork their own random number generators. */
   rng: Rng;
   engine: KvEngine;
-  /** By Region. */
+  /** The store's peers, by Region. */
   peers = new IdMap<Peer>();
-  /** Region → what was destroyed here: messages to such peers are ghosts. */
+  /** The tombstones of destroyed peers, by Region. Messages to such peers are dropped. */
   tombstones = new Map<RegionId, Tombstone>();
 
   locks = new ConcurrencyManager();
   timestamps: StoreTimestamps;
-  /** Which member of PD this store talks to. */
+  /** PD's members, and the one that this store sends its requests to. */
   pd: PdMembers;
-  /** The connection to PD was lost: the next member that answers must hear of this store's Regions. */
+  /** True if the connection to PD was lost, so this store must report its Regions to the next member that replies. */
   reportToPd = false;
   observers: RaftstoreObserver[] = [];
-  /** Who finishes reads and writes that waited for a read index; attached by the actor. */
+  /** Completes the reads and writes that waited for a read index. Attached by the actor. */
   readServer: ReadServer | null = null;
-  /** Who hears of atomic commands' writes; attached by the actor. */
+  /** Completes atomic commands after their writes. Attached by the actor. */
   atomicServer: AtomicServer | null = null;
-  /** Who finishes transactions' commands; attached by the actor. */
+  /** Completes transactions' commands. Attached by the actor. */
   txnServer: TxnServer | null = null;
-  /** Attached by the actor in a cluster with readers. */
+  /** The observer for follower and stale reads. Attached by the actor in a cluster with readers. */
   replicaReads: ReplicaObserver | null = null;
-  /** Peers with something to do at the next poll, in the order they were touched. */
+  /** The Regions whose peers have work for the next poll, in the order in which they were marked. */
   dirty: readonly RegionId[] = SHARED_EMPTY_LIST;
   pollScheduled = false;
   outbox = new Map<StoreId, readonly RegionRaftMessage[]>();
-  /** Something waits in the outbox. */
+  /** True if the outbox has messages. */
   posted = false;
-  /** An fsync is under way; what comes meanwhile goes into the next one. */
+  /** True if an fsync is in progress. Writes queued meanwhile go into the next one. */
   writing = false;
-  /** How slow its disk is, as it tells PD. */
+  /** The slowness of the store's disk, as reported to PD. */
   slowScore = new SlowScore();
   writeQueue: readonly RaftWrite[] = SHARED_EMPTY_LIST;
-  /** First messages to Regions that a split has yet to create here, by Region. */
+  /** The latest Raft message for each Region that a split has yet to create here. */
   early = new Map<RegionId, RegionRaftMessage>();
-  /** Regions whose snapshot has arrived and waits for its turn, and when the last of these is written (monotonic µs). */
+  /** The Regions whose received snapshot is queued to be written. */
   incoming: readonly RegionId[] = SHARED_EMPTY_LIST;
+  /** The time by which all received snapshots will be written (monotonic µs). */
   intakeUntilUs = 0;
   /** Splits that wait for ids from PD, by request id. */
   splitAsks = new Map<
@@ -224,39 +225,40 @@ export class Store {
       readonly operator: number;
     }
   >();
-  /** Merges asked for and not yet proposed: tried again until they can be. */
+  /** By source Region, the merges that PD requested and that cannot be proposed yet. They are retried at every tick. */
   pendingMerges = new Map<
     RegionId,
     { readonly target: Region; readonly operator: number; readonly untilUs: number }
   >();
-  /** Changes of peers that PD asked for and that cannot be proposed yet. */
+  /** By Region, the membership changes that PD requested and that cannot be proposed yet. */
   pendingConfChanges = new Map<RegionId, PendingConfChange>();
-  /** The newest token of each scope that has written here (R-FENCE). Durable: it belongs with the data. */
+  /** By scope, the newest fencing token that has written here (R-FENCE). Durable, like the data. */
   fences = new Map<string, number>();
-  /** Stores that an unsafe recovery gave up: their Raft messages are dropped. Durable. */
+  /** The stores that an unsafe recovery declared failed. Their Raft messages are dropped. Durable. */
   failedStores: readonly StoreId[] = SHARED_EMPTY_LIST;
-  /** Raw writes proposed here, and how long they had been in the storage layer by then, µs. */
+  /** The number of raw writes proposed here. */
   proposedWrites = 0;
+  /** The total time from arrival to proposal of the raw writes proposed here. */
   preProposeUs = 0;
-  /** Up to where old versions may be gone: it has collected them, or the sender of a snapshot had. */
+  /** The timestamp up to which old versions may have been collected, by this store or by the sender of a snapshot. */
   gcSafePoint = TS_ZERO;
   nextId = 1;
   incarnation = 1;
-  /** Until then (monotonic µs) it hears no request for a vote (R-NO-EARLY-VOTE). */
+  /** The time (monotonic µs) until which the store ignores vote requests (R-NO-EARLY-VOTE). */
   noVotesUntilUs = 0;
-  /** When its peers tick next (monotonic µs). */
+  /** The time of the peers' next tick (monotonic µs). */
   nextTickUs = 0;
-  /** What it has lately told those who count a majority (`answers.ts`). */
+  /** The store's recent replies to quorum requests, kept for display (`answers.ts`). */
   answers = new Map<string, GivenAnswer>();
   applyQueued = 0;
-  /** What it has sent to which store, in all its lives: a bill does not vanish with a process. */
+  /** The traffic sent to each other store. Kept across restarts, since the bill covers the whole run. */
   meter = new Meter();
-  /** Where the stores are, as far as this one was told. */
+  /** The stores' zones, as last reported by PD. */
   zones = new ZoneBook();
 
   constructor(
     options: StoreOptions,
-    /** Of all its peers. */
+    /** The Raft settings that all peers of the store share. */
     private readonly raftSettings: Settings = raftSettingsOf(options),
   ) {
     this.options = options;
@@ -271,12 +273,12 @@ export class Store {
     return this.options.storeId;
   }
 
-  /** Raw writes take no memory lock (docs/protocols/change-data-capture.md#resolved-ts-without-locks). */
+  /** True if raw writes take no memory lock (docs/protocols/change-data-capture.md#resolved-ts-without-locks). */
   get lockFree(): boolean {
     return (this.options.rawResolvedTs ?? this.options.config.cdc.rawResolvedTs) === 'lock-free';
   }
 
-  /** The raftstore gives raw writes their timestamps, and not the storage layer. */
+  /** True if the raftstore assigns the timestamps of raw writes, instead of the storage layer. */
   get stampsAtPropose(): boolean {
     return this.timestamps.clock !== null || this.lockFree;
   }
@@ -289,13 +291,13 @@ export class Store {
     return must(this.options.storeProcesses.get(store), `process of store ${store}`);
   }
 
-  /** The next poll looks at it. */
+  /** Queues the peer for the next poll. */
   markDirty(peer: Peer): void {
     if (!peer.dirty) this.dirty = appendedTo(this.dirty, peer.region.id);
     peer.dirty = true;
   }
 
-  /** Has work: a poll is due. */
+  /** Queues the peer for the next poll, and schedules that poll. */
   touch(peer: Peer, ctx: ActorContext): void {
     this.markDirty(peer);
     if (this.pollScheduled) return;
@@ -307,7 +309,7 @@ export class Store {
     ctx.send(this.pd.current, message);
   }
 
-  /** A raft node over `storage`, as this store configures it. */
+  /** Creates a Raft node over `storage`, with this store's settings. */
   makeRaft(region: RegionId, id: PeerId, storage: MemoryStorage, applied: number): RawNode {
     return startNode({
       id,
@@ -318,7 +320,7 @@ export class Store {
     });
   }
 
-  /** A peer of a Region that begins here: at the bootstrap or by a split. */
+  /** Creates the peer of a new Region, at the bootstrap or in a split. */
   createPeer(region: Region, id: PeerId): Peer {
     const storage = makePeerStorage();
     storage.applySnapshot({
@@ -335,7 +337,7 @@ export class Store {
     return peer;
   }
 
-  /** Without observers: the actor attaches its own. */
+  /** Returns a copy without observers. The actor attaches its own. */
   clone(): Store {
     const copy = new Store(this.options, this.raftSettings);
     copy.rng = this.rng.clone();
@@ -375,12 +377,12 @@ export class Store {
     return copy;
   }
 
-  /** What a new process finds: durable raft state, the engine with its apply positions, tombstones. */
+  /** Returns the state that a restarted process finds: the durable Raft state, the engine with its applied indexes, and the tombstones. */
   afterCrash(): Store {
     const next = new Store(this.options, this.raftSettings);
     next.rng = this.rng.clone();
     next.incarnation = this.incarnation + 1;
-    // Ids of requests to PD must not be taken for those of the former process.
+    // Ids of requests to PD must differ from those used before the restart.
     next.nextId = this.nextId + 1_000_000;
     next.engine = this.engine;
     next.fences = this.fences;
@@ -388,7 +390,7 @@ export class Store {
     next.timestamps.promise(this.timestamps.promised);
     next.failedStores = this.failedStores;
     next.meter = this.meter;
-    // A yes may be lost with the process. A refusal that has arrived still needs its reason.
+    // A granted vote may be lost in the crash. Refusals are kept, because one that was delivered is still shown with its reason.
     for (const [key, answer] of this.answers) if (answer.refusal !== null) next.answers.set(key, answer);
     for (const [id, tombstone] of this.tombstones) next.tombstones.set(id, tombstone);
     for (const old of this.peers.values()) {
@@ -397,13 +399,13 @@ export class Store {
       const { storage } = old;
       const { term, vote, commit } = storage.hardState;
       recoverApplied(old);
-      // Applying runs ahead of the durable commit index.
+      // The applied index may be ahead of the durable commit index.
       storage.setHardState({ term, vote, commit: Math.max(commit, old.appliedIndex) });
       storage.releaseSnapshot();
       storage.takeSnapshotWanted();
       const raft = next.makeRaft(id, old.id, storage, old.appliedIndex);
       const peer = new Peer(old.region, old.id, storage, raft, old.appliedIndex, old.appliedTerm);
-      // Without the flag it takes proposals, and lets go of log that the merge still needs (tikv#5868).
+      // Without its merge state, the peer accepts proposals and compacts log entries that the merge still needs (tikv#5868).
       peer.mergeState = this.rules.mergeFlagRestore ? old.mergeState : null;
       peer.removed = old.removed;
       peer.keys = old.keys;
@@ -418,7 +420,7 @@ export class Store {
   }
 }
 
-/** How a store configures raft. */
+/** Returns the Raft settings for a store's peers. */
 function raftSettingsOf({ config, rules, limits }: StoreOptions): Settings {
   const { raft, replication } = config;
   const settings = resolveConfig({
@@ -432,10 +434,10 @@ function raftSettingsOf({ config, rules, limits }: StoreOptions): Settings {
     asyncStorageWrites: true,
     disableProposalForwarding: true,
     skipBcastCommit: true,
-    // Not settings of TiKV's but what raft-rs always does.
+    // TiKV has no settings for these two options: raft-rs always behaves this way.
     voteCarriesCommit: true,
     responsesCarryCommit: true,
-    // A leader that has become a learner must not go on (raftstore does this in on_ready_change_peer).
+    // A leader that has become a learner must step down (raftstore does this in on_ready_change_peer).
     stepDownOnRemoval: true,
     groupCommit: replication.groupCommit,
     asyncLogFetch: replication.mode !== 'leader',
@@ -452,7 +454,7 @@ function raftSettingsOf({ config, rules, limits }: StoreOptions): Settings {
           },
     rules: { off: RAFT_RULES.filter(([id]) => !ruleOn(rules, id)).map(([, name]) => name) },
   });
-  // The core reads only its settings, and knows of no switch.
+  // The Raft core reads only its settings, so rules that are switched during a run are bound to those settings.
   for (const [id, , flag] of RAFT_RULES) bindFlagsToMidRunSwitch(settings.rules, rules, { [flag]: id });
   if (raft.preVote) bindFlagsToMidRunSwitch(settings, rules, { preVote: 'R-PREVOTE' });
   if (raft.checkQuorum) bindFlagsToMidRunSwitch(settings, rules, { checkQuorum: 'R-CHECK-QUORUM' });

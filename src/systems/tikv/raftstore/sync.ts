@@ -20,11 +20,11 @@ import { commitEagerly } from './urgent.ts';
  *                                          └──────┘
  */
 
-/** Real code loops without a pause; each round of ours waits this long, so that an outage costs no event storm. */
+/** The delay before a failed flush is retried. TiKV retries without a pause, which here would flood an outage with events. */
 const FLUSH_RETRY_US = 20_000;
 
 export function onBecomeLeader(s: Store, peer: Peer, ctx: ActorContext): void {
-  // The empty entry of the new term: its commit starts the lease.
+  // The lease starts when the empty entry of the new term commits.
   markLease(peer, peer.raft.lastIndex, ctx);
   commitEagerly(peer);
   persistFirst(peer, peer.raft.lastIndex);
@@ -38,25 +38,25 @@ export function onBecomeLeader(s: Store, peer: Peer, ctx: ActorContext): void {
   const nowUs = ctx.monotonicUs();
   peer.heardUs = new Map(peer.region.peers.map(({ id }) => [id, nowUs]));
   if (peer.unled.length > 0) campaignForParts(s, peer, ctx);
-  // What it applied as a follower is no flow of its own.
+  // Writes and reads from the peer's time as a follower do not count in the flow that it reports to PD.
   peer.reportedWrites = peer.writesApplied;
   peer.reportedReads = peer.readsServed;
   peer.load = null;
   peer.reportedUs = nowUs;
   leadClock(s, peer, s.rules.rmtLeader, ctx);
-  // A flush made while it campaigned counts for the whole term: too early (migration#196).
+  // In this variant the flush made as a candidate counts for the whole term, although it came too early (migration#196).
   const early = s.options.config.causalTs.flushOn === 'candidate';
   requireFlush(s, peer, s.rules.flushLeader && !early, ctx);
 }
 
-/** Asks for votes: for a while TiKV flushed here (tikv#12573). */
+/** Flushes the timestamp cache when a peer becomes a candidate, if so configured. TiKV did this for a while (tikv#12573). */
 export function onCampaign(s: Store, peer: Peer, ctx: ActorContext): void {
   if (s.options.config.causalTs.flushOn !== 'candidate' || !s.rules.flushLeader) return;
   if (s.timestamps.clock !== null) return;
   s.timestamps.requestFlush(peer.region.id, peer.raft.term, peer.region.epoch.version, ctx);
 }
 
-/** A peer applied CommitMerge: part of its data was stamped by another store. */
+/** Resynchronizes timestamps after a peer has applied CommitMerge, because another store may have timestamped the absorbed data. */
 export function onAbsorbed(s: Store, peer: Peer, ctx: ActorContext): void {
   if (peer.isLeader) {
     leadClock(s, peer, s.rules.rmtMerge, ctx);
@@ -68,8 +68,8 @@ export function onAbsorbed(s: Store, peer: Peer, ctx: ActorContext): void {
 }
 
 /**
- * Starts a flush for the peer's present term and version. The peer counts as synced at once without the rule, where writes
- * do not wait for the flush, and in generation `hlc`, which lifts its clock instead.
+ * Starts a flush for the peer's current term and version. The peer counts as synced at once if the rule is off, if writes are configured
+ * not to wait for the flush, and in generation `hlc`, which advances its clock instead.
  */
 function requireFlush(s: Store, peer: Peer, rule: boolean, ctx: ActorContext): void {
   const { term } = peer.raft;
@@ -81,8 +81,8 @@ function requireFlush(s: Store, peer: Peer, rule: boolean, ctx: ActorContext): v
 }
 
 /**
- * Lifts the store's max ts above every read that a former leader has served; false while that is not possible. A hybrid clock knows of
- * writes only, so it takes a timestamp that PD has granted since.
+ * Raises the store's max ts above every read that a former leader has served. Returns false while that is not possible yet. A hybrid clock
+ * reflects only writes, so it needs a timestamp that PD granted after the election or merge.
  */
 export function syncMaxTs(s: Store, peer: Peer, ctx: ActorContext): boolean {
   if (s.timestamps.clock === null) return peer.sync.synced;
@@ -91,7 +91,7 @@ export function syncMaxTs(s: Store, peer: Peer, ctx: ActorContext): boolean {
   return granted !== null;
 }
 
-/** A flush asked for by this store ended. */
+/** Handles the end of a peer's flush: marks the peer as synced, or schedules a retry. */
 export function onFlushed(s: Store, ready: TsReady, ctx: ActorContext): void {
   if (ready.waiter.type !== 'flush') return;
   const { region, term, version } = ready.waiter;

@@ -6,7 +6,7 @@ import { txnKindOf, type TxnCommand } from './command.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
-/** A transaction's command entered the leader's log: what it means for each key. */
+/** Traces the effect on each key of a transaction's command that the leader has appended to its log. */
 export function traceTxn(
   s: Store,
   peer: Peer,
@@ -27,7 +27,7 @@ export function traceTxn(
   for (const change of command.changes) {
     const key = decodeRawKey(change.key);
     if ('startTs' in change) {
-      // The scheduler has traced the end of a pessimistic lock.
+      // The transaction scheduler has already traced the release of a pessimistic lock.
       if (change.type !== 'unlock')
         ctx.trace({ kind: `txn.${change.type}-proposed`, ...where, key, startTs: change.startTs });
       continue;
@@ -58,7 +58,7 @@ export function traceTxn(
       });
       continue;
     }
-    // A lock that only guards a read changes nothing that anybody could see.
+    // Committing a lock that only guards a read changes no visible data.
     if (lock.type === 'lock') continue;
     const { commitTs: ts, sourceTs } = change;
     const marks = {

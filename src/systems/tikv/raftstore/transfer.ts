@@ -8,22 +8,22 @@ import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
 /**
- * Handing leadership over (rfcs: text/0037-pre-transfer-leader.md). Proposals go on until the target has said that it is
- * ready, so that the gap is one message long and not one apply queue long:
+ * Leader transfer (rfcs: text/0037-pre-transfer-leader.md). The leader accepts proposals until the target replies that it is ready, so
+ * the Region is unavailable for one message instead of the target's whole apply queue:
  *
- *     wish ──▶ pre-transfer ──target has applied nearly all──▶ answer ──checks──▶ raft's transfer
+ *     pending ─▶ pre-transfer ──target has applied nearly all─▶ reply ──checks──▶ Raft's transfer
  *       ▲                                                                              │ not possible now
  *       └──────────────────────────────── at the next tick ◀───────────────────────────┘
  *
- * A leader with pessimistic locks in its memory proposes them after the answer, and asks again once they are applied.
+ * A leader with pessimistic locks in memory proposes them after the reply, and asks again once they are applied.
  */
 
-/** A question without an answer is asked again after this many ticks: it may have been lost. */
+/** The number of ticks after which an unanswered pre-transfer request is resent, as it may have been lost. */
 const ASK_AGAIN_TICKS = 5;
 
 /**
- * The store with the highest matched index, drawn among equals (tikv: components/raftstore/src/store/peer.rs, propose_transfer_leader).
- * PD may not know yet that a store is dead, but its log has fallen behind.
+ * Returns the candidate store with the highest match index, with ties broken at random (tikv: components/raftstore/src/store/peer.rs,
+ * propose_transfer_leader). This avoids a store that is down without PD knowing yet, since its log has fallen behind.
  */
 export function bestCandidate(
   peer: Peer,
@@ -64,7 +64,7 @@ function lagOf(peer: Peer, target: number): number {
   return peer.raft.lastIndex - peer.raft.matchOf(target);
 }
 
-/** Asks the target; called at ticks while there is a wish. */
+/** Sends the pre-transfer request to the target. Called at every tick while a transfer is pending. */
 export function tryTransfer(s: Store, peer: Peer, ctx: ActorContext): void {
   const transfer = peer.transfer;
   if (transfer === null) return;
@@ -91,7 +91,7 @@ export function tryTransfer(s: Store, peer: Peer, ctx: ActorContext): void {
   ctx.send(s.processOf(target.storeId), message);
 }
 
-/** The target: says so as soon as it is close enough behind; until then it remembers who asked. */
+/** Handles a pre-transfer request on the target, which keeps the request and replies once it has nearly caught up. */
 export function onPreTransfer(s: Store, message: PreTransfer, ctx: ActorContext): void {
   const peer = s.peers.get(message.region);
   if (peer === undefined || peer.id !== message.peer || !peer.initialized) return;
@@ -124,7 +124,7 @@ export function answerPreTransfer(s: Store, peer: Peer, ctx: ActorContext): void
   ctx.send(s.processOf(asked.store), answer);
 }
 
-/** The last look before raft takes over. */
+/** Handles the target's reply: makes the final checks, then starts Raft's leader transfer. */
 export function onPreTransferResponse(s: Store, message: PreTransferResponse, ctx: ActorContext): void {
   const peer = s.peers.get(message.region);
   const transfer = peer?.transfer ?? null;
@@ -142,7 +142,7 @@ export function onPreTransferResponse(s: Store, message: PreTransferResponse, ct
   s.touch(peer, ctx);
 }
 
-/** The leader has applied something while a transfer awaits its locks. */
+/** Resumes a transfer that waits for its locks, if the leader has now applied them. */
 export function resumeTransfer(s: Store, peer: Peer, ctx: ActorContext): void {
   if (peer.transfer === null || peer.appliedIndex < peer.locksLoggedUntil) return;
   peer.transfer = { ...peer.transfer, askedUs: 0 };
@@ -150,8 +150,8 @@ export function resumeTransfer(s: Store, peer: Peer, ctx: ActorContext): void {
 }
 
 /**
- * Whether leadership may go to a target that has applied this much (TiKV `ready_to_transfer_leader`): nobody waits for a
- * snapshot, which only this leader sends; the target knows the newest change of peers; and it is close enough behind.
+ * True if leadership may go to a target with this applied index (TiKV `ready_to_transfer_leader`). No peer may be waiting for a snapshot,
+ * which only this leader sends, and the target must have applied the latest membership change and be nearly caught up.
  */
 function readyToLead(s: Store, { raft }: Peer, applied: number): boolean {
   let snapshotUnderWay = false;

@@ -2,8 +2,9 @@ import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
 /**
- * A leader applies, and answers, what a quorum has on disk, though its own disk may lag (since TiKV 8.2): one slow disk
- * holds up no write. Only within one term, and never across a PrepareMerge:
+ * Makes the leader persist entries before applying them, until `index` is applied. Otherwise a leader applies and acknowledges entries
+ * that a quorum has persisted even if its own disk lags (since TiKV 8.2), so that one slow disk delays no write. It does so only within
+ * one term, and never across a PrepareMerge:
  *
  *     elected, PrepareMerge proposed            that index applied
  *     ─────────────────────────────▶ disk first ─────────────────▶ up to `maxApplyUnpersisted` entries ahead of the disk
@@ -13,7 +14,7 @@ export function persistFirst(peer: Peer, index: number): void {
   peer.raft.setMaxApplyUnpersisted(0);
 }
 
-/** The leader has applied something. */
+/** Lets the leader apply unpersisted entries again, once it has applied the index given to {@link persistFirst}. */
 export function mayRunAhead(s: Store, peer: Peer): void {
   if (peer.persistFirst === 0 || peer.appliedIndex < peer.persistFirst || peer.raft.role !== 'leader') return;
   peer.persistFirst = 0;
@@ -21,8 +22,8 @@ export function mayRunAhead(s: Store, peer: Peer): void {
 }
 
 /**
- * After a crash the log may end before what is applied. Those entries are committed, and any new leader would send them
- * again; here they are back at once. If a snapshot that never reached the disk has displaced them, the log begins after them.
+ * Restores the entries that were applied but not persisted before a crash. They are committed, so any new leader would send them again;
+ * here they are restored at once. If an unpersisted snapshot has replaced them, the log starts after them.
  */
 export function recoverApplied({ storage, raft, appliedIndex, appliedTerm }: Peer): void {
   while (storage.lastIndex() < appliedIndex) {

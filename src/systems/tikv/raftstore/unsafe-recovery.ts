@@ -20,8 +20,8 @@ import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
 /**
- * A store's part in unsafe recovery (tikv: components/raftstore/src/store/unsafe_recovery.rs). A forced leader serves nobody. It
- * commits what it has, whatever splits, merges and changes of peers that brings, and then gives its Region a majority again:
+ * Handles PD's orders in an unsafe recovery (tikv: components/raftstore/src/store/unsafe_recovery.rs). A forced leader serves no requests.
+ * It commits its log, with any splits, merges and membership changes in it, and then restores its Region's majority:
  *
  *     elected by all survivors ──▶ log applied ──▶ merge rolled back ──▶ joint state left ──▶ lost voters demoted ──▶ an ordinary leader
  */
@@ -63,17 +63,18 @@ function force(s: Store, { region, without }: ForceLeader, ctx: ActorContext): v
   s.touch(peer, ctx);
 }
 
-/** At each tick of a forced leader. */
+/** Takes the next step of a forced leader's recovery. Called at every tick. */
 export function leadByForce(s: Store, peer: Peer, ctx: ActorContext): void {
   const { raft, region, forcedWithout: without } = peer;
-  // A merge ends when its target has changed its peers (`merge.ts`).
+  // A pending merge is rolled back once its target's membership has changed (`merge.ts`).
   if (peer.appliedIndex < raft.lastIndex || raft.confChangePending || peer.mergeState !== null) return;
   if (isInJointConsensus(region)) {
     proposeChange(s, peer, changePeersCommand(region.epoch, 'leave-joint', []), ctx);
     return;
   }
   if (hasQuorum(region, ({ storeId }) => !without.includes(storeId))) {
-    // A living store without its replica may have destroyed it in the history that is given up, and would never take it back.
+    // Remove a learner whose store is alive but lacks the replica. The store may have destroyed that peer in the discarded history, and
+    // would then never recreate it.
     const orphan = region.peers.find(
       ({ storeId, role }) =>
         role === 'learner' && without.includes(storeId) && !s.failedStores.includes(storeId),

@@ -1,24 +1,24 @@
 import type { StoreId } from '../../../model/ids.ts';
 
-/** What a store knows of the zones that the labels of stores name. They decide who relays for whom. */
+/** A table of the stores' zones, taken from their labels. Zones decide which replica forwards entries to which. */
 export class ZoneBook {
-  /** Raised with every change. */
+  /** The table's version, incremented at every change. */
   edition = 0;
-  /** Of each store, as a number in the order in which the names came up. */
+  /** The zone of each store. Zones are numbered from 1, in the order in which their names were first seen. */
   private readonly labels = new Map<StoreId, number>();
   private readonly names: string[] = [];
 
-  /** Stores whose zone it knows. */
+  /** The number of stores whose zone is known. */
   get size(): number {
     return this.labels.size;
   }
 
-  /** 0 while it is unknown. */
+  /** Returns the number of a store's zone, or 0 if it is unknown. */
   zoneOf(store: StoreId): number {
     return this.labels.get(store) ?? 0;
   }
 
-  /** The stores of each zone. */
+  /** Returns the stores of each zone. */
   table(): { readonly zone: string; readonly stores: StoreId[] }[] {
     const stores = [...this.labels.keys()].sort((a, b) => a - b);
     return this.names.map((zone, i) => ({
@@ -27,7 +27,7 @@ export class ZoneBook {
     }));
   }
 
-  /** PD says how a store is labelled. */
+  /** Records a store's zone, as reported by PD. */
   learn(store: StoreId, name: string): void {
     if (!this.names.includes(name)) this.names.push(name);
     const zone = this.names.indexOf(name) + 1;
