@@ -9,10 +9,10 @@ import { isBallotShown } from './raftstore/ballots.ts';
 import type { Ballot, Peer } from './raftstore/peer.ts';
 import type { Store } from './raftstore/state.ts';
 
-/** Of one store. */
+/** The maximum number of quorum rounds shown for one store. */
 const SHOWN_MAX = 32;
 
-/** A count is seen from both ends: the asker knows what has arrived, and each voter what it has decided. */
+/** Looks up another store. A round is shown from both ends: the requester knows which replies arrived, and each voter what it decided. */
 export type StoreLookup = (store: StoreId) => Store | undefined;
 
 type Count = Pick<QuorumRoundRow, 'what' | 'since'> &
@@ -20,7 +20,7 @@ type Count = Pick<QuorumRoundRow, 'what' | 'since'> &
     answerOf(store: StoreId, peer: number): VoterAnswer | null;
   };
 
-/** The majorities that this store is counting, and its elections that have just ended. */
+/** Returns the rounds in which this store has waited long for a quorum, and its elections that have just ended. */
 export function storeRounds(s: Store, checks: Rounds, storeOf: StoreLookup, nowUs: number): QuorumRoundRow[] {
   const rows: QuorumRoundRow[] = [];
   const add = (peer: Peer, count: Count | null): void => {
@@ -77,7 +77,7 @@ function election(s: Store, peer: Peer, ballot: Ballot, storeOf: StoreLookup): C
     if (store === s.storeId) return yes(store, since, counted !== undefined);
     const voter = storeOf(store);
     const given = voter && answerTo(voter, { what, region: peer.region.id, asker: s.storeId, term });
-    // A late answer to an earlier pre-vote of the same term counts too, and may differ from the voter's newest.
+    // A late reply to an earlier pre-vote of the same term counts too, and may differ from the voter's latest reply.
     const fits =
       counted === undefined ? (given?.atUs ?? -1) >= since : counted.isGranted === (given?.refusal === null);
     if (given === undefined || !fits) return counted?.isGranted === true ? yes(store, counted.atUs) : null;
@@ -87,7 +87,7 @@ function election(s: Store, peer: Peer, ballot: Ballot, storeOf: StoreLookup): C
   return { what, term, since, ended, answerOf };
 }
 
-/** About the first entry that is not committed. One of an older term can have its majority, and wait all the same. */
+/** Returns the round of the first uncommitted entry. An entry of an older term can be on a majority and still be uncommitted. */
 function commit(peer: Peer, storeOf: StoreLookup): Count | null {
   const { raft } = peer;
   if (raft.committed === raft.lastIndex) return null;
@@ -103,10 +103,10 @@ function commit(peer: Peer, storeOf: StoreLookup): Count | null {
   return { what: 'commit', term, index, since, answerOf };
 }
 
-/** A voter that refuses deposes the leader, so this count has no refusals. */
+/** Returns the round of the oldest pending read index. It has no refusals, because a voter that refuses deposes the leader. */
 function read({ raft, reads }: Peer): Count | null {
   const since = reads[0]?.startedUs;
-  // Before its first commit a leader asks nobody.
+  // A leader sends no read index heartbeats before its first commit.
   if (since === undefined || !raft.hasConfirmedRead(raft.id)) return null;
   return {
     what: 'read',

@@ -9,9 +9,9 @@ import { VersionedTree } from './versioned-tree.ts';
 
 export interface Version {
   readonly ts: Ts;
-  /** Null for a tombstone. */
+  /** The value, or null for a tombstone. */
   readonly value: string | null;
-  /** UNIX second from which it counts as absent, 0 for none. */
+  /** The Unix time in seconds at which the value expires, or 0 if it never does. */
   readonly expireS: number;
 }
 
@@ -20,8 +20,8 @@ type TxnFamily = Exclude<ColumnFamily, 'default'>;
 const TXN_FAMILIES: readonly TxnFamily[] = ['lock', 'write'];
 
 /**
- * The store's key-value engine, in place of RocksDB: an ordered map per column family of all Regions' data, keys
- * versioned and encoded as in API V2. A snapshot or a clone costs nothing.
+ * The store's key-value engine, in place of RocksDB. Each column family is an ordered map of all Regions' data, with keys versioned and
+ * encoded as in API V2. Snapshots and clones copy no data.
  */
 export class KvEngine {
   private constructor(
@@ -29,7 +29,7 @@ export class KvEngine {
     private readonly txn: Readonly<Record<TxnFamily, VersionedTree>>,
   ) {}
 
-  /** An empty one. `strings`: where values are kept, also those of other replicas. */
+  /** Returns an empty engine that keeps its values in `strings`, a pool shared with other replicas. */
   static over(strings: StringPool): KvEngine {
     const tree = (): VersionedTree => VersionedTree.over(strings);
     return new KvEngine(tree(), { lock: tree(), write: tree() });
@@ -61,7 +61,7 @@ export class KvEngine {
     this.family(cf).delete(key);
   }
 
-  /** The first entry at or after `key`, or null. */
+  /** Returns the first entry at or after `key`, or null. */
   seekCf(cf: ColumnFamily, key: string): readonly [string, string] | null {
     return this.family(cf).firstFrom(key) ?? null;
   }
@@ -75,7 +75,7 @@ export class KvEngine {
     this.tree.set(storageKey, storageValue);
   }
 
-  /** The newest version of an encoded user key, or null. */
+  /** Returns the newest version of an encoded user key, or null. */
   newest(encodedKey: string): Version | null {
     const pair = this.tree.firstFrom(encodedKey);
     if (pair === undefined || !pair[0].startsWith(encodedKey)) return null;
@@ -86,7 +86,7 @@ export class KvEngine {
     };
   }
 
-  /** A read view of now. */
+  /** Returns a read-only view of the engine's current state. */
   snapshot(appliedIndex: number): EngineSnapshot {
     const txn = { lock: this.txn.lock.snapshot(), write: this.txn.write.snapshot() };
     return new EngineSnapshot(this.tree.snapshot(), txn, appliedIndex);
@@ -112,10 +112,10 @@ export class KvEngine {
     }
   }
 
-  /** A range with fewer keys has no middle to split at, however many versions it holds. */
+  /** True if the range has at least two user keys. Otherwise it has no split point, however many versions it holds. */
   hasTwoKeys(range: KeyRange): boolean {
     const first = this.firstVersion(range);
-    // No timestamp sorts after this character.
+    // U+FFFF sorts after every timestamp suffix, so the second lookup skips all versions of the first key.
     return (
       first !== null &&
       this.firstVersion({ startKey: `${stripTs(first)}\uffff`, endKey: range.endKey }) !== null
@@ -131,7 +131,7 @@ export class KvEngine {
     return first;
   }
 
-  /** The same as `scan` from the end of the range backwards. `endKey` must not be ''. */
+  /** Like `scan`, but in descending key order. `endKey` must not be ''. */
   scanReverse(range: KeyRange, visit: (storageKey: string, storageValue: string) => boolean): void {
     for (const [key, value] of this.tree.entriesReversed(range.endKey)) {
       if (key < range.startKey) return;
@@ -144,7 +144,7 @@ export class KvEngine {
     for (const cf of TXN_FAMILIES) this.txn[cf].deleteRange(range.startKey, range.endKey);
   }
 
-  /** Replaces a range by what a snapshot holds of it; returns entries and bytes taken in. */
+  /** Replaces a range with the snapshot's data for that range. Returns the number of entries and bytes ingested. */
   replaceRange(range: KeyRange, from: KvSnapshot): { entries: number; bytes: number } {
     this.clearRange(range);
     let entries = 0;
@@ -166,7 +166,7 @@ export class KvEngine {
   }
 }
 
-/** Frozen: nobody writes to its tree. */
+/** An immutable view of the engine at one applied index. */
 export class EngineSnapshot implements KvSnapshot {
   readonly appliedIndex: number;
   private readonly tree: VersionedTree;

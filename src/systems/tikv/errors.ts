@@ -6,7 +6,7 @@ import type { ClientFailure } from '../../model/words/clients.ts';
 import type { Caller, RawGetResponse, RawWriteResponse, RegionError } from './msg.ts';
 import type { Peer } from './raftstore/peer.ts';
 
-/** Region errors as a peer gives them. */
+/** Builds a peer's Region errors, and the replies to raw requests. */
 
 export function notLeader(peer: Peer): RegionError {
   return { type: 'NotLeader', region: peer.region.id, leaderStore: peer.isLeader ? 0 : peer.leaderStore };
@@ -41,10 +41,10 @@ export function answerGet(
   ctx.send(to.from, response);
 }
 
-/** What says why. */
+/** The size of the explanation in a reply to a request that failed permanently. */
 export const NEVER_BYTES = 96;
 
-/** The request will never be carried out, wherever it is sent. */
+/** Replies with a permanent failure: no retry can succeed, on any store. */
 export function answerNever(
   kind: 'raw.write-response' | 'raw.get-response' | 'raw.cas-response',
   to: Caller,

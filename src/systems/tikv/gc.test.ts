@@ -10,7 +10,7 @@ import type { WriteType } from './txn-records.ts';
 const ALL = { startKey: '', endKey: '' };
 const RECORD = encodeRawKey('t1_r1');
 
-/** One raw key's versions, newest last; null is a delete. */
+/** Returns an engine with one raw key's versions, newest last. Null is a delete. */
 function raw(versions: readonly (readonly [number, string | null, number?])[]): KvEngine {
   const engine = KvEngine.over(new StringPool());
   for (const [ts, value, expireS = 0] of versions)
@@ -18,7 +18,7 @@ function raw(versions: readonly (readonly [number, string | null, number?])[]): 
   return engine;
 }
 
-/** The records of one key that transactions wrote, each begun just before its commit. `long`: the value stands in `default`. */
+/** Returns an engine with one key's write records, each started just before its commit. A `long` value is stored in `default`. */
 function txn(records: readonly (readonly [number, WriteType, 'long'?])[]): KvEngine {
   const engine = KvEngine.over(new StringPool());
   for (const [ts, type, long] of records) {
@@ -31,7 +31,7 @@ function txn(records: readonly (readonly [number, WriteType, 'long'?])[]): KvEng
   return engine;
 }
 
-/** What would go, as family and ts, newest first. */
+/** Returns the entries that GC would remove, as column family and ts, newest first. */
 function garbage(engine: KvEngine, safePoint: number, wallMs = 0): string[] {
   return garbageOf(engine, ALL, safePoint as Ts, wallMs).map(
     ({ cf, key }) => `${cf} ${splitVersion(key).ts}`,

@@ -19,22 +19,22 @@ import { expired } from './rawkv/expiry.ts';
 import { decodeLock, decodeWrite, splitVersion, versionKey } from './txn-records.ts';
 import type { ColumnFamily } from './txn-records.ts';
 
-/** An entry of the engine that nobody may ask for any more. */
+/** An engine entry that no reader can request any more. */
 interface Garbage {
   readonly cf: ColumnFamily;
   readonly key: string;
   readonly bytes: number;
-  /** It is the record of a committed put. */
+  /** True if the entry is the write record of a committed put. */
   readonly isPut?: boolean;
 }
 
-/** Asks PD for the safe point, and says which lock here is the oldest (TiKV, GcManager). */
+/** Asks PD for the GC safe point, and reports the start ts of this store's oldest lock (TiKV, GcManager). */
 export function pollSafePoint(s: Store, ctx: ActorContext): void {
   const { storeId, engine } = s;
   let oldestLock = TS_MAX;
   engine.scanCf('lock', { startKey: '', endKey: '' }, (_, bytes) => {
     const { type, startTs } = decodeLock(bytes);
-    // A pessimistic lock needs no record to be resolved. While its transaction lives, the client holds the safe point.
+    // A pessimistic lock can be resolved without a write record. While its transaction is alive, the client holds the safe point back.
     if (type !== 'pessimistic') oldestLock = minTs(oldestLock, startTs);
     return true;
   });
@@ -42,7 +42,7 @@ export function pollSafePoint(s: Store, ctx: ActorContext): void {
   s.sendPd(message, ctx);
 }
 
-/** Each store collects for itself, also where it does not lead (TiKV, the compaction filters). */
+/** Collects garbage up to a new safe point. Each store does so independently, on followers too (TiKV, the compaction filters). */
 export function onGcSafePoint(s: Store, safePoint: Ts, ctx: ActorContext): void {
   if (safePoint <= s.gcSafePoint) return;
   s.gcSafePoint = safePoint;
@@ -57,7 +57,7 @@ export function onGcSafePoint(s: Store, safePoint: Ts, ctx: ActorContext): void 
     ctx.trace({ kind: 'gc.rows-collected', ...about, keys: [...rows.keys()], tss: [...rows.values()] });
 }
 
-/** The versions of a key come newest first. */
+/** Returns the commit ts of each key's newest collected put. Relies on the versions of a key being ordered newest first. */
 function newestPuts(garbage: readonly Garbage[]): ReadonlyMap<string, Ts> {
   const rows = new Map<string, Ts>();
   for (const { encodedKey, ts } of garbage.filter(({ isPut }) => isPut).map(({ key }) => splitVersion(key))) {
@@ -78,7 +78,7 @@ function collect(engine: KvEngine, peer: Peer, safePoint: Ts, wallMs: number): r
   return garbage;
 }
 
-/** What of a range nobody needs any more; `wallMs` decides what has outlived its time. */
+/** Returns the entries of a range that GC may remove. `wallMs` decides which TTLs have expired. */
 export function garbageOf(
   engine: KvEngine,
   range: KeyRange,
@@ -89,14 +89,14 @@ export function garbageOf(
 }
 
 /**
- * Raw keys: every version below the safe point that is not the newest; and the newest, where it is a
- * tombstone or has outlived its time. Above it stay also versions that a newer one has replaced.
+ * Returns the garbage of raw keys: every version below the safe point except a key's newest, and the newest too if it is a tombstone or has
+ * expired. Versions at or above the safe point are kept, even if a newer one replaced them.
  */
 function rawGarbage(engine: KvEngine, range: KeyRange, safePoint: Ts, wallMs: number): Garbage[] {
   const garbage: Garbage[] = [];
   let lastKey = '';
   engine.scan(range, (storageKey, storageValue) => {
-    // Long values of transactions go with their records.
+    // Long values of transactions are collected with their write records.
     if (isTableKey(storageKey)) return false;
     const key = stripTs(storageKey);
     const newest = key !== lastKey;
@@ -114,8 +114,8 @@ function rawGarbage(engine: KvEngine, range: KeyRange, safePoint: Ts, wallMs: nu
 }
 
 /**
- * Committed versions (TiKV, WriteCompactionFilter): of those at or below the safe point a reader may still ask for the
- * newest, unless it is a delete; marks of locks and rollbacks say nothing to anybody any more.
+ * Returns the garbage of transactions (TiKV, WriteCompactionFilter). At or below the safe point, a reader can still request only a key's
+ * newest version, unless that is a delete. Lock and rollback records there are no longer needed.
  *
  *     newest first:  … above the safe point │ lock, rollback ─▶ drop │ put ─▶ keep, delete ─▶ drop │ all older ─▶ drop
  */

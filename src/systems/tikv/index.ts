@@ -1,4 +1,4 @@
-/** The entry point of TiKV: a store as an actor, and the plain data it shows of itself. */
+/** The entry point of TiKV: the store actor, and the plain data types that describe its state. */
 export { StoreActor } from './store.ts';
 export type { StoreOptions } from './raftstore/state.ts';
 export type { LedRegion, PeerDetail, StoreStatus } from './status.ts';

@@ -17,7 +17,7 @@ test('a leader renews its lease though nobody reads or writes, until it sleeps',
   expect(asleep.store(1).status(asleep.world.now).peers[0]?.note).toBe('hibernated');
 });
 
-/** Those of `stores` that would now answer a read of Region 1 by their lease. The reads go to a copy of the world. */
+/** Returns the `stores` that would now serve a read of Region 1 under their lease. The reads go to a copy of the world. */
 function readingAlone(c: MiniCluster, stores: readonly number[]): number[] {
   const copy = c.world.clone();
   const alone: number[] = [];
@@ -31,7 +31,7 @@ function readingAlone(c: MiniCluster, stores: readonly number[]): number[] {
   return alone;
 }
 
-/** Whether the frame shows a lease of Region 1. Its timer and the inspector must say the same. */
+/** True if the frame shows a lease of Region 1. The lease's timer and the inspector must agree with it. */
 function showsLease(c: MiniCluster, store: number): boolean {
   const { now } = c.world;
   const actor = c.store(store);

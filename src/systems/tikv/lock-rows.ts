@@ -5,10 +5,10 @@ import type { Store } from './raftstore/state.ts';
 import { decodeLock } from './txn-records.ts';
 import type { Lock } from './txn-records.ts';
 
-/** Up to so many locks of one kind, transaction and replica get a row each. */
+/** Up to this many locks of one kind, transaction and replica get a row each. More are merged into one row. */
 const SINGLES_MAX = 4;
 
-/** The locks of transactions on a store, for the page. */
+/** Returns the transaction locks on a store, as rows for the page. */
 export function lockRows(s: Store): LockRow[] {
   return [...s.peers.values()].flatMap((peer) =>
     peer.initialized && (s.engine.locks > 0 || peer.memoryLocks !== null) ? rowsOf(s, peer) : [],

@@ -6,38 +6,38 @@ import type { Lock } from './txn-records.ts';
 
 export interface KeyGuard {
   readonly region: RegionId;
-  /** As people read it, not encoded. */
+  /** The user key, not encoded. */
   readonly key: string;
   readonly ts: Ts;
   readonly sinceUs: number;
 }
 
 /**
- * The concurrency manager: key guards of writes in flight, over the whole store (R-GLOBAL-MIN-LOCK). A guard is taken
- * before the write's timestamp and dropped after its callback, so a resolved ts that respects the smallest guard stays
- * below every write that is still to come.
+ * The concurrency manager: key guards of writes in flight, over the whole store (R-GLOBAL-MIN-LOCK). A guard is taken before the write's
+ * timestamp and dropped after its callback, so a resolved ts that respects the smallest guard stays below every write that has yet to be
+ * applied.
  */
 export class ConcurrencyManager {
   /**
-   * By the write's own timestamp, which no other write of this store has: a client that tries again may have the
-   * same request in flight twice. Ascending by ts (timestamps are popped in order): the minimum is at the front.
+   * The guards by their write's timestamp, which is unique on this store. The request id is not: a client's retry may put the same request
+   * in flight twice. Timestamps are taken in ascending order, so the first guard has the minimum.
    */
   private guards = new InFlightMap<Ts, KeyGuard>();
-  /** Locks of asynchronous commits on their way into the log, by encoded key. Few, and in no order of their ts. */
+  /** The locks of async commits that are not applied yet, by encoded key. They are few, and not ordered by ts. */
   private readonly txn = new Map<string, { readonly guard: KeyGuard; readonly lock: Lock }>();
-  /** Largest timestamp any reader or resolver has been promised. */
+  /** The largest timestamp of any read or resolved ts so far (TiKV's max_ts). */
   maxTs: Ts = TS_ZERO;
 
   lock(dataTs: Ts, guard: KeyGuard): void {
     this.guards.set(dataTs, guard);
   }
 
-  /** False when there was none. */
+  /** Releases a guard. Returns false if there was none. */
   unlock(dataTs: Ts): boolean {
     return this.guards.delete(dataTs);
   }
 
-  /** A reader from now on sees this lock, though it is not applied yet. */
+  /** Makes a lock visible to readers before it is applied. */
   lockTxn(encodedKey: string, guard: KeyGuard, lock: Lock): void {
     this.txn.set(encodedKey, { guard, lock });
   }
@@ -50,7 +50,7 @@ export class ConcurrencyManager {
     return this.txn.get(encodedKey)?.lock ?? null;
   }
 
-  /** By encoded key, in the order they came. */
+  /** Yields the in-memory locks of transactions with their encoded keys, in insertion order. */
   *txnLocks(): Iterable<readonly [string, Lock]> {
     for (const [key, { lock }] of this.txn) yield [key, lock];
   }
@@ -59,9 +59,9 @@ export class ConcurrencyManager {
     if (ts > this.maxTs) this.maxTs = ts;
   }
 
-  /** The guard that holds everything down, null when nothing is in flight. */
+  /** Returns the guard with the smallest timestamp, which bounds the resolved ts, or null if no write is in flight. */
   oldest(): KeyGuard | null {
-    // Guards enter in the order of their timestamps; a flush only raises them. The first one is the smallest.
+    // Guards are inserted in timestamp order, and a flush only raises the timestamps, so the first guard is the smallest.
     let oldest: KeyGuard | null = null;
     for (const guard of this.guards.values()) {
       oldest = guard;
@@ -71,7 +71,7 @@ export class ConcurrencyManager {
     return oldest;
   }
 
-  /** In order of their timestamps. */
+  /** Returns the guards of raw writes in timestamp order. */
   all(): IterableIterator<KeyGuard> {
     return this.guards.values();
   }

@@ -36,7 +36,7 @@ describe('the raft log', () => {
     c.admin(1, { type: 'transfer-leader', toStore: 2 });
     c.run(2);
     expect(c.leaderOf(1)).toBe(2);
-    // It had some entries more than it knew to be committed.
+    // The peer had a few more entries than it knew to be committed.
     for (const upTo of compacted(c)) expect(upTo).toBeLessThan(held + 20);
     const sent = c.count('raft.snapshot-sent');
     c.world.external(() => c.world.restart('store-3'));

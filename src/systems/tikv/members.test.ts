@@ -123,7 +123,7 @@ describe('the members of a Region', () => {
     expect(c.leaderOf(1)).toBe(1);
     c.admin(1, { type: 'move-peer', from: 1, to: 4 });
     until(c, () => places(c.regionOn(4, 1)) === '2:voter 3:voter 4:voter');
-    // To a voter that stays, not to the newcomer.
+    // Leadership goes to a remaining voter, not to the new one.
     expect(c.leaderOf(1)).toBe(2);
     until(c, () => c.regionOn(1, 1) === null);
     const leads = c.trace.findIndex(
@@ -294,7 +294,7 @@ describe('a leader that shall hand over', () => {
     expect(c.count('raft.transfer-started')).toBe(0);
     const acked = c.count('client.acked');
     c.run(0.5);
-    // Without the question first, proposals would be refused all this time.
+    // Without the pre-transfer check, proposals would be rejected all this time.
     expect(c.count('client.acked')).toBeGreaterThan(acked);
     c.world.external(() => c.world.resume('store-2'));
     until(c, () => c.leaderOf(1) === 2);

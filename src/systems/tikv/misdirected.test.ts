@@ -21,7 +21,7 @@ const HEARTBEAT: RaftBatch = {
   ],
 };
 
-/** Whether each peer of store 2 has data, once it has got `message`. */
+/** Returns whether each peer of store 2 is initialized after the store has received `message`. */
 function peersAfter(message: Message): boolean[] {
   const c = new MiniCluster();
   c.run(1);

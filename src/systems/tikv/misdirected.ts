@@ -4,8 +4,8 @@ import type { CdcEventBatch, RegionError, TikvMessage } from './msg.ts';
 import type { Store } from './raftstore/state.ts';
 
 /**
- * Somebody asks for the store that had this address before (tikv#1455). Clients and captures are told so. What other stores send
- * is dropped: a raft message would create a peer here that belongs elsewhere.
+ * Handles a message meant for the store that previously had this address (tikv#1455). Clients and captures get an error. Messages from
+ * other stores are dropped: a Raft message would create a peer here that belongs elsewhere.
  */
 export function onMisdirected(
   s: Store,
@@ -18,7 +18,7 @@ export function onMisdirected(
   const { kind, region } = m;
   ctx.trace({ kind: 'region.store-not-match', store: s.storeId, region, from, meantFor, message: kind });
   if (m.kind === 'cdc.register') {
-    // No stream was opened, so it takes nothing from a window.
+    // No stream was opened, so the reply has size 0 and uses no flow-control window.
     const refusal: CdcEventBatch = {
       ...{ kind: 'cdc.events', bytes: 0, region, requestId: m.requestId },
       ...{ rows: [], initialized: false, error: { type: 'RegionNotFound' } },

@@ -6,7 +6,7 @@ import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { TxnMessage } from './txn/msg.ts';
 
-/** Messages a TiKV store takes and gives. */
+/** The messages that a TiKV store receives and sends. */
 
 /* ---- between stores ---------------------------------------------------------------------------------- */
 
@@ -14,7 +14,7 @@ import type { TxnMessage } from './txn/msg.ts';
 export interface RaftBatch extends Message {
   readonly kind: 'raft.batch';
   readonly items: readonly RegionRaftMessage[];
-  /** With hybrid clocks: the largest resolved ts that the sender has heard of (R-HLC-RESOLVED). */
+  /** With hybrid clocks: the largest resolved ts known to the sender (R-HLC-RESOLVED). */
   readonly promised?: Ts;
 }
 
@@ -23,12 +23,12 @@ export interface RegionRaftMessage {
   readonly fromPeer: PeerId;
   readonly fromStore: StoreId;
   readonly toPeer: PeerId;
-  /** Sender's epoch: a receiver with a newer one drops, an unknown peer is created lazily from it. */
+  /** The sender's epoch, by which the receiver recognises and drops the messages of a removed peer. */
   readonly epoch: RegionEpoch;
   readonly startKey: string;
   readonly endKey: string;
   readonly message: RaftMessage;
-  /** With a broadcast: the stores of those it is to be passed on to. An agent may have yet to hear of a new member. */
+  /** For a broadcast: the stores of the peers to forward it to, because the agent may not know a new member yet. */
   readonly targets?: readonly StoreId[] | undefined;
 }
 
@@ -41,7 +41,9 @@ export interface LeaderInfo {
   readonly safe?: SafePair;
 }
 
-/** A replica that has applied `index` has every commit at or below `ts`, in the range that the Region has at `version`. */
+/**
+ * A safe ts with its log index. A replica that has applied `index` has every commit at or below `ts`, in the Region's range at `version`.
+ */
 export interface SafePair {
   readonly ts: Ts;
   readonly index: number;
@@ -53,7 +55,7 @@ export interface CheckLeader extends Message {
   readonly kind: 'cdc.check-leader';
   readonly id: number;
   readonly infos: readonly LeaderInfo[];
-  /** What is to become the resolved ts. */
+  /** The timestamp that becomes the resolved ts if a quorum confirms the leader. */
   readonly candidate: Ts;
 }
 
@@ -61,39 +63,39 @@ export interface CheckLeaderResponse extends Message {
   readonly kind: 'cdc.check-leader-response';
   readonly id: number;
   readonly store: StoreId;
-  /** Regions for which leader, term and epoch agree. */
+  /** The Regions for which the responder sees the same leader, term and epoch. */
   readonly regions: readonly RegionId[];
 }
 
-/** A source peer saw the epoch of its merge's target change: it wants the merge rolled back (R-ROLLBACK-MAJORITY). */
+/** A source peer's request to roll back a merge, sent when it sees that the target's epoch has changed (R-ROLLBACK-MAJORITY). */
 export interface WantRollback extends Message {
   readonly kind: 'raft.want-rollback';
   readonly region: RegionId;
   readonly store: StoreId;
   readonly commit: number;
-  /** The target has no peer on this store any more: if the merge is over, the source's peer is a left-over. */
+  /** True if the target no longer has a peer on the sender's store. If the merge has finished, the source peer is then stale. */
   readonly targetGone?: boolean;
 }
 
-/** Whoever knows that a peer is no longer a member tells it so: it may have missed its own removal. */
+/** Notifies a peer that it is no longer a member, as it may have missed its own removal. Any store that knows this can send it. */
 export interface GcPeer extends Message {
   readonly kind: 'raft.gc-peer';
   readonly region: RegionId;
-  /** Peers up to this id are gone; ids are never used twice. */
+  /** All peers up to this id were removed. Peer ids are never reused. */
   readonly peer: PeerId;
   readonly store: StoreId;
-  /** The Region was merged into this one. The peer stays while the target's peer on its store may still absorb it. */
+  /** The Region that `region` was merged into. The peer is kept while the target's peer on its store may still absorb it. */
   readonly mergeTarget?: Region;
 }
 
-/** The store has no such peer any more. */
+/** Confirms that the store no longer has the peer. */
 export interface GcPeerResponse extends Message {
   readonly kind: 'raft.gc-peer-response';
   readonly region: RegionId;
   readonly peer: PeerId;
 }
 
-/** RFC 0037: before it hands over, a leader asks whether the target would be ready at once. */
+/** The leader's check, before a leader transfer, that the target could serve immediately (RFC 0037). */
 export interface PreTransfer extends Message {
   readonly kind: 'raft.pre-transfer';
   readonly region: RegionId;
@@ -102,11 +104,11 @@ export interface PreTransfer extends Message {
   readonly term: number;
   /** Last index of the leader's log. */
   readonly index: number;
-  /** The target answers only once it has applied this entry, which has the leader's pessimistic locks. */
+  /** The index of the entry with the leader's pessimistic locks. The target replies only after it has applied that entry. */
   readonly mustApply: number;
 }
 
-/** The target has applied up to `applied`, close enough to what was asked. */
+/** The transfer target's reply: it has applied up to `applied`, which is close enough to the leader's last index. */
 export interface PreTransferResponse extends Message {
   readonly kind: 'raft.pre-transfer-response';
   readonly region: RegionId;
@@ -115,7 +117,7 @@ export interface PreTransferResponse extends Message {
   readonly applied: number;
 }
 
-/** The leader has nothing to do and asks its followers to stop their clocks with it (hibernate Regions). */
+/** An idle leader's request that its followers stop ticking along with it (Hibernate Region). */
 export interface HibernateAsk extends Message {
   readonly kind: 'raft.hibernate-ask';
   readonly region: RegionId;
@@ -125,7 +127,7 @@ export interface HibernateAsk extends Message {
   readonly commit: number;
 }
 
-/** The follower has stopped. */
+/** A follower's confirmation that it has stopped ticking. */
 export interface HibernateAnswer extends Message {
   readonly kind: 'raft.hibernate-answer';
   readonly region: RegionId;
@@ -136,8 +138,8 @@ export interface HibernateAnswer extends Message {
 /* ---- Region errors, with the real names ---------------------------------------------------------------- */
 
 /**
- * The write was proposed, and its peer never saw what became of it: it may be committed. A real store gives the same two errors
- * without saying so (docs/protocols/raw-writes.md#lost-answers).
+ * Marks an error for a proposed write whose outcome the peer never learned: the write may be committed. A real store returns the same two
+ * errors without this flag (docs/protocols/raw-writes.md#lost-answers).
  */
 interface MaybeCommitted {
   readonly undetermined?: boolean;
@@ -148,11 +150,11 @@ export type RegionError =
   | { readonly type: 'EpochNotMatch'; readonly regions: readonly Region[] }
   | ({ readonly type: 'RegionNotFound'; readonly region: RegionId } & MaybeCommitted)
   | { readonly type: 'KeyNotInRegion'; readonly region: RegionId }
-  /** Another store has the address of the one that was asked. */
+  /** The address now belongs to a different store than the request was meant for. */
   | { readonly type: 'StoreNotMatch' }
   | ({ readonly type: 'StaleCommand' } & MaybeCommitted)
   | { readonly type: 'ServerIsBusy'; readonly reason: BusyReason }
-  /** No timestamp is left for a raw write. The real answer is a plain text, and no Region error. */
+  /** No timestamp is left for a raw write. Real TiKV returns a plain error string, not a Region error. */
   | { readonly type: 'TsoBatchUsedUp'; readonly reason: BusyReason }
   | { readonly type: 'MaxTimestampNotSynced' }
   | { readonly type: 'ProposalInMergingMode'; readonly region: RegionId }
@@ -160,43 +162,42 @@ export type RegionError =
   /** A stale read is above this replica's safe ts. */
   | { readonly type: 'DataIsNotReady'; readonly safeTs: Ts }
   | { readonly type: 'FlashbackInProgress' }
-  /** Raft took the proposal not in: leadership is being handed over. The real answer is a message without a kind. */
+  /** Raft dropped the proposal because a leader transfer is in progress. Real TiKV returns an error with only a message. */
   | { readonly type: 'ProposalDropped' }
-  /** A later writer has taken over (R-FENCE). Real stores know no such error. */
+  /** A later writer has taken over (R-FENCE). Real TiKV has no such error. */
   | { readonly type: 'Fenced'; readonly scope: string };
 
 /* ---- RawKV -------------------------------------------------------------------------------------------- */
 
 /**
- * `request` names the operation in the trace; `call` is the caller's number for this attempt and comes back with
- * the answer.
+ * In all requests, `request` identifies the operation in the trace. `call` is the caller's number for this attempt, echoed in the response.
  */
 
-/** One pair is a plain put; several share one timestamp (docs/protocols/raw-writes.md#one-timestamp-per-batch). */
+/** A write of one or more pairs, which all share one timestamp (docs/protocols/raw-writes.md#one-timestamp-per-batch). */
 export interface RawWrite extends Message {
   readonly kind: 'raw.write';
   readonly request: number;
   readonly call: number;
   readonly region: RegionId;
   readonly epoch: RegionEpoch;
-  /** User keys; `value` null deletes. `sourceTs` is 0 except on the second cluster (hidden ground truth). */
+  /** The pairs, with user keys. A null `value` deletes. `sourceTs` is 0 except on the second cluster (hidden ground truth). */
   readonly pairs: readonly RawPair[];
-  /** Only the newest token of a scope may write (R-FENCE); absent for ordinary clients. */
+  /** The writer's fencing token: only the newest token of a scope may write (R-FENCE). Absent for ordinary clients. */
   readonly fence?: Fence;
 }
 
-/** `scope`: what is written by one writer at a time. A later writer has a larger token. */
+/** A fencing token. `scope` names the data that only one writer may write at a time. A later writer has a larger token. */
 export interface Fence {
   readonly scope: string;
   readonly token: number;
 }
 
-/** As the storage layer keeps it from its arrival on (monotonic µs): the cost before the propose is measured from there. */
+/** A write in the storage layer, with its arrival time (monotonic µs). The latency before the proposal is measured from that time. */
 export interface ReceivedWrite extends Pick<RawWrite, 'request' | 'call' | 'region' | 'epoch' | 'pairs'> {
   readonly receivedUs: number;
 }
 
-/** Who is to be answered. */
+/** The sender and ids of a request, needed to reply to it. */
 export interface Caller {
   readonly from: ProcessId;
   readonly request: number;
@@ -207,7 +208,7 @@ export interface RawPair {
   readonly key: string;
   readonly value: string | null;
   readonly sourceTs: Ts;
-  /** Seconds it shall live, by the clock of the store that stamps it; absent: for ever. */
+  /** The time to live in seconds, by the clock of the store that timestamps the write. Absent if the value never expires. */
   readonly ttlS?: number;
 }
 
@@ -217,7 +218,7 @@ export interface RawWriteResponse extends Message {
   readonly call: number;
   readonly ts: Ts;
   readonly error: RegionError | null;
-  /** It will never be carried out, wherever it is sent; absent: it may be. */
+  /** Set if the request failed permanently: no retry can succeed, on any store. */
   readonly never?: ClientFailure;
 }
 
@@ -237,11 +238,11 @@ export interface RawGetResponse extends Message {
   readonly value: string | null;
   readonly ts: Ts;
   readonly error: RegionError | null;
-  /** It will never be carried out, wherever it is sent; absent: it may be. */
+  /** Set if the request failed permanently: no retry can succeed, on any store. */
   readonly never?: ClientFailure;
 }
 
-/** Several keys of one Region, read at one moment. */
+/** A read of several keys of one Region, from one snapshot. */
 export interface RawBatchGet extends Message {
   readonly kind: 'raw.batch-get';
   readonly request: number;
@@ -255,33 +256,33 @@ export interface RawBatchGetResponse extends Message {
   readonly kind: 'raw.batch-get-response';
   readonly request: number;
   readonly call: number;
-  /** One for each key asked for, in that order. */
+  /** One result for each requested key, in request order. */
   readonly found: readonly RawFound[];
   readonly error: RegionError | null;
   readonly never?: ClientFailure;
 }
 
-/** `value` null: absent; `ts` then is that of the tombstone or of the version that expired, or TS_ZERO. */
+/** The result for one key. If the key is absent, `value` is null and `ts` is that of the tombstone or expired version, or TS_ZERO. */
 export interface RawFound {
   readonly value: string | null;
   readonly ts: Ts;
 }
 
-/** Live keys of one Region in order, each with its newest version. */
+/** A scan of one Region's live keys in order, each with its newest version. */
 export interface RawScan extends Message {
   readonly kind: 'raw.scan';
   readonly request: number;
   readonly call: number;
   readonly region: RegionId;
   readonly epoch: RegionEpoch;
-  /** Encoded, half-open; what lies outside of the Region is the client's to ask others for. */
+  /** The start of the encoded, half-open range. The client must send the part outside this Region to other Regions. */
   readonly startKey: string;
   readonly endKey: string;
   readonly limit: number;
-  /** From the end backwards. */
+  /** True to scan in descending key order. */
   readonly reverse: boolean;
   readonly keyOnly: boolean;
-  /** For a backup: each row comes with its timestamp and the end of its life. */
+  /** Set by a backup: each row also carries its timestamp and expiry time. */
   readonly versions?: true;
   /** For a backup: the store first flushes its cached timestamps, so that later writes are stamped above the backup ts. */
   readonly flushes?: boolean;
@@ -291,9 +292,9 @@ export interface RawScanResponse extends Message {
   readonly kind: 'raw.scan-response';
   readonly request: number;
   readonly call: number;
-  /** In the order of the scan; `value` '' when only keys were asked for. */
+  /** The rows in scan order. `value` is '' in a key-only scan. */
   readonly rows: readonly ScannedRow[];
-  /** Why the flush before a backup failed. There are no rows then. */
+  /** The reason why the flush before a backup failed. If set, there are no rows. */
   readonly flushError?: BusyReason;
   readonly error: RegionError | null;
   readonly never?: ClientFailure;
@@ -302,12 +303,13 @@ export interface RawScanResponse extends Message {
 export interface ScannedRow {
   readonly key: string;
   readonly value: string;
-  /** Where versions were asked for. `expireS` 0: it lives for ever. */
+  /** The version's timestamp, if the scan asked for versions. */
   readonly ts?: Ts;
+  /** The expiry time in Unix seconds (0 for never), if the scan asked for versions. */
   readonly expireS?: number;
 }
 
-/** Writes `value` (null: a tombstone) if the key holds `expected` (null: nothing). */
+/** A compare-and-swap: writes `value` (null for a tombstone) if the key holds `expected` (null for no value). */
 export interface RawCas extends Message {
   readonly kind: 'raw.cas';
   readonly request: number;
@@ -324,18 +326,18 @@ export interface RawCasResponse extends Message {
   readonly request: number;
   readonly call: number;
   readonly succeeded: boolean;
-  /** What the key held. */
+  /** The key's value before the operation. */
   readonly previous: string | null;
-  /** Of the new version, TS_ZERO when nothing was written. */
+  /** The timestamp of the new version, or TS_ZERO if nothing was written. */
   readonly ts: Ts;
   readonly error: RegionError | null;
-  /** It will never be carried out, wherever it is sent; absent: it may be. */
+  /** Set if the request failed permanently: no retry can succeed, on any store. */
   readonly never?: ClientFailure;
 }
 
 /* ---- change data: the event feed ------------------------------------------------------------------------ */
 
-/** Subscribes to one Region. Keys encoded. */
+/** A request to subscribe to one Region. Its keys are encoded. */
 export interface CdcRegister extends Message {
   readonly kind: 'cdc.register';
   readonly requestId: number;
@@ -346,9 +348,9 @@ export interface CdcRegister extends Message {
   readonly endKey: string;
   readonly capture: CaptureId;
   readonly changefeed: ChangefeedId;
-  /** Leave out what a changefeed has written here. */
+  /** True to omit rows that a changefeed wrote to this cluster. */
   readonly filterLoop?: true | undefined;
-  /** The changefeed has a stream of its own, so that it holds up no other one when it is slow. */
+  /** True if the changefeed has its own stream, so that it delays no other changefeed when it is slow. */
   readonly ownStream?: true;
 }
 
@@ -359,32 +361,34 @@ export interface CdcDeregister extends Message {
 }
 
 export interface CdcRow {
-  /** User key; value null is a delete. */
+  /** The user key. */
   readonly key: string;
+  /** The value, or null for a delete. */
   readonly value: string | null;
   readonly ts: Ts;
-  /** UNIX second from which the value counts as absent; absent: never. */
+  /** The Unix time in seconds at which the value expires. Absent if it never does. */
   readonly expireS?: number;
-  /** Of a transaction's row: its start ts, and what was there before. */
+  /** For a transaction's row: the transaction's start ts. */
   readonly startTs?: Ts;
+  /** For a transaction's row: the key's previous value. */
   readonly oldValue?: string | null;
 }
 
 /**
- * A row of a transaction (cdcpb.Event.LogType). PREWRITE has the value, COMMIT and ROLLBACK end it: who receives them
- * matches them. COMMITTED is complete: from the incremental scan.
+ * A row of a transaction (cdcpb.Event.LogType). PREWRITE carries the value, and the receiver matches it with a later COMMIT or ROLLBACK.
+ * COMMITTED needs no matching; it comes from the incremental scan or a one-phase commit.
  */
 export interface CdcTxnRow {
   readonly phase: 'prewrite' | 'commit' | 'rollback' | 'committed';
   readonly key: string;
   readonly op: 'put' | 'delete';
   readonly value: string | null;
-  /** What the key was before, null when it was not there. TiCDC always asks for it (tiflow: cdc/kv/shared_client.go). */
+  /** The key's previous value, or null if it had none. TiCDC always requests it (tiflow: cdc/kv/shared_client.go). */
   readonly oldValue: string | null;
   readonly startTs: Ts;
-  /** Id of the cluster that a changefeed has copied it from (txn_source); absent: an application wrote it. */
+  /** The id of the cluster that a changefeed copied the row from (txn_source). Absent if an application wrote it. */
   readonly source?: number | undefined;
-  /** TS_ZERO for PREWRITE and ROLLBACK. */
+  /** The commit ts, or TS_ZERO for PREWRITE and ROLLBACK. */
   readonly commitTs: Ts;
 }
 
@@ -402,16 +406,16 @@ export interface CdcEventBatch extends Message {
   readonly region: RegionId;
   readonly requestId: number;
   readonly rows: readonly CdcRow[];
-  /** Rows of transactions, in order; absent: none. */
+  /** The rows of transactions in order, if there are any. */
   readonly txns?: readonly CdcTxnRow[];
-  /** The incremental scan ended before this point of the stream. */
+  /** True if this batch ends the incremental scan. */
   readonly initialized: boolean;
   readonly error: CdcError | null;
-  /** On whose own stream it came. */
+  /** The changefeed whose own stream carried the batch. Absent on the capture's shared stream. */
   readonly stream?: ChangefeedId;
 }
 
-/** Store-level: one ts for many subscriptions. */
+/** One resolved ts for many subscriptions on a store. */
 export interface CdcResolved extends Message {
   readonly kind: 'cdc.resolved';
   readonly ts: Ts;
@@ -420,7 +424,7 @@ export interface CdcResolved extends Message {
   readonly stream?: ChangefeedId;
 }
 
-/** A capture took in this much of its event feed: as much may follow (what HTTP/2 does with a window of the stream). */
+/** Flow control: a capture has consumed this many bytes of its event feed, so as many more may be sent (like HTTP/2's WINDOW_UPDATE). */
 export interface CdcWindowUpdate extends Message {
   readonly kind: 'cdc.window-update';
   readonly consumed: number;
@@ -428,14 +432,14 @@ export interface CdcWindowUpdate extends Message {
 }
 export type * from './txn/msg.ts';
 
-/** A peer without a leader asks whether it still belongs. */
+/** A leaderless peer's request to check whether it is still a member of its Region. */
 export interface CheckStalePeer extends Message {
   readonly kind: 'raft.check-stale-peer';
   readonly confVer: number;
   readonly region: RegionId;
   readonly peer: PeerId;
   readonly store: StoreId;
-  /** It is the source of a merge whose target is not on its store any more. */
+  /** True if the peer is the source of a merge whose target is no longer on its store. */
   readonly mergedElsewhere: boolean;
 }
 

@@ -4,26 +4,26 @@ import type { KvEngine } from './engine.ts';
 import { decodeLock, decodeWrite, splitVersion, versionKey } from './txn-records.ts';
 import type { Lock, WriteRecord } from './txn-records.ts';
 
-/** A record of the `write` family with its place. */
+/** A record of the `write` column family, with the commit ts from its key. */
 export interface Commit {
   readonly commitTs: Ts;
   readonly write: WriteRecord;
 }
 
-/** What a key's history says of one transaction. */
+/** A transaction's outcome according to one key's write records. */
 export type Outcome =
   | { readonly type: 'committed'; readonly commitTs: Ts }
   | { readonly type: 'rolled-back' }
   | { readonly type: 'none' };
 
-/** Reads Percolator's records of encoded keys (TiKV, MvccReader). */
+/** Reads Percolator's records for encoded keys (TiKV, MvccReader). */
 
 export function lockOf(engine: KvEngine, key: string): Lock | null {
   const bytes = engine.getCf('lock', key);
   return bytes === null ? null : decodeLock(bytes);
 }
 
-/** The newest record with commit ts ≤ `ts`, or null. */
+/** Returns the newest record with commit ts ≤ `ts`, or null. */
 export function seekWrite(engine: KvEngine, key: string, ts: Ts): Commit | null {
   const pair = engine.seekCf('write', versionKey(key, ts));
   if (pair === null || !pair[0].startsWith(key)) return null;
@@ -36,7 +36,7 @@ export interface Found {
   readonly commitTs: Ts;
 }
 
-/** The newest version at or below `ts`; null when the key was never written by then. */
+/** Returns the newest version at or below `ts`, or null if the key had not been written by then. */
 export function readAt(engine: KvEngine, key: string, ts: Ts): Found | null {
   let commit: Commit | null = seekWrite(engine, key, ts);
   while (commit !== null) {
@@ -48,7 +48,7 @@ export function readAt(engine: KvEngine, key: string, ts: Ts): Found | null {
   return null;
 }
 
-/** The value that a record of type `put` stands for. */
+/** Returns the value of a `put` record, either inlined or from the `default` column family. */
 export function valueOf(
   engine: Pick<KvEngine, 'getCf'>,
   key: string,
@@ -57,7 +57,7 @@ export function valueOf(
   return record.shortValue ?? engine.getCf('default', versionKey(key, record.startTs));
 }
 
-/** What became of the transaction that began at `startTs`, as far as this key knows. */
+/** Returns the outcome of the transaction that started at `startTs`, according to this key's write records. */
 export function outcomeOf(engine: KvEngine, key: string, startTs: Ts): Outcome {
   let commit = seekWrite(engine, key, TS_MAX);
   while (commit !== null && commit.commitTs >= startTs) {

@@ -6,7 +6,7 @@ import type { ReadServer } from './raftstore/observers.ts';
 import type { RawService } from './rawkv/service.ts';
 import type { TxnService } from './txn/service.ts';
 
-/** Gives what waited for a read index back to whoever asked. */
+/** Routes the result of a read index to the service that requested it. */
 export class Readers implements ReadServer {
   private readonly raw: RawService;
   private readonly txn: TxnService;

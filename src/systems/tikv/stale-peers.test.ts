@@ -13,7 +13,7 @@ const IMPATIENT: SystemConfig = {
   store: { ...TEST_CONFIG.store, abnormalLeaderMissingUs: 2_000_000, maxLeaderMissingUs: 4_000_000 },
 };
 
-/** Why a peer went, '' while it is there. */
+/** Returns the reason why a peer was destroyed, or '' while it exists. */
 function reasonOf(c: MiniCluster, store: number, region: number): string {
   for (const { event } of c.trace)
     if (event.kind === 'region.destroyed' && event.store === store && event.region === region)

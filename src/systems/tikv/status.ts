@@ -17,9 +17,9 @@ import { unappliedWrites } from './raftstore/propose.ts';
 import type { Store } from './raftstore/state.ts';
 import { decodeLock } from './txn-records.ts';
 
-/** What a store shows of itself: plain data for the frame and the inspector. */
+/** A store's state as plain data, for the frame and the inspector. */
 export interface StoreStatus {
-  /** Raw writes proposed since the store started, and their time before that in all. */
+  /** The number of raw writes proposed since the store started, and their total latency before the proposal. */
   readonly proposed: { readonly writes: number; readonly waitedUs: number };
   readonly store: Omit<StoreRow, 'health' | 'fsyncUs' | 'service' | 'evicted' | 'diskLost'>;
   readonly peers: readonly PeerRow[];
@@ -45,7 +45,7 @@ export interface LedRegion {
   readonly readsServed: number;
 }
 
-/** Writes in flight shown per Region; the rest is counted. */
+/** The maximum number of in-flight writes listed per Region. The rest are only counted. */
 const IN_FLIGHT_SHOWN_MAX = 32;
 
 export function storeStatus(s: Store, cdc: CdcEndpoint, nowUs: number): StoreStatus {
@@ -104,7 +104,7 @@ function writesInFlight(s: Store, nowUs: number): Map<RegionId, InFlightWrite[]>
   return byRegion;
 }
 
-/** With the locks that transactions have left in the Region; they are as old as their transaction. Oldest first. */
+/** Returns the writes together with the Region's transaction locks, oldest first. A lock's age is that of its transaction. */
 function withTxnLocks(
   s: Store,
   peer: Peer,
@@ -157,7 +157,7 @@ function peerStatus(s: Store, peer: Peer, nowUs: number): PeerRow {
   };
 }
 
-/** Whoever passed something on within this time counts as an agent. */
+/** A peer is shown as an agent if it has forwarded entries within this time. */
 const RELAYING_US = US_PER_S;
 
 function noteOf(s: Store, peer: Peer, nowUs: number): PeerRow['note'] {

@@ -11,10 +11,10 @@ import { INIT_TERM } from './raftstore/state.ts';
 import type { Store } from './raftstore/state.ts';
 import type { Lock } from './txn-records.ts';
 
-/** When a store of a large cluster dies, thousands of timers run. Nobody can follow more than these of one kind on one store. */
+/** The maximum number of timers shown per kind and store. When a store of a large cluster fails, thousands of timers run. */
 const SHOWN_MAX = 32;
 
-/** The timers of a store that are worth showing: those of elections and leases once they have missed a renewal, and its ban on voting. */
+/** Returns the timers worth showing for a store: election and lease timers that have missed a renewal, and its ban on voting. */
 export function storeTimers(s: Store, nowUs: number): TimerRow[] {
   const { electionTicks, tickUs, leaderLeaseUs } = s.options.config.raft;
   const timeoutUs = electionTicks * tickUs;
@@ -43,7 +43,7 @@ function votes(peer: Peer): boolean {
   return member !== null && isVoter(member);
 }
 
-/** Stores do not tick in step, so a heartbeat that is on time can come one tick late. */
+/** True if a follower has no leader or has missed a heartbeat. Stores do not tick in step, so a heartbeat may come one tick late. */
 function missesLeader(s: Store, { raft, missedTicks }: Peer, nowUs: number): boolean {
   if (raft.electionElapsed + missedTicks > s.options.config.raft.heartbeatTicks + 1) return true;
   const awaitsFirstLeader = raft.role === 'follower' && raft.term <= INIT_TERM;
@@ -55,7 +55,7 @@ export function electionLeftUs(s: Store, { raft, missedTicks }: Peer, nowUs: num
   return Math.max(0, laterTicks) * s.options.config.raft.tickUs + Math.max(0, s.nextTickUs - nowUs);
 }
 
-/** A quiet leader renews its lease late, so the heartbeats tell earlier that no majority is left to renew it. */
+/** True if the leader may fail to renew its lease. An idle leader renews late, so missing heartbeat responses show this earlier. */
 function isLeaseAtRisk(s: Store, peer: Peer, nowUs: number): boolean {
   if (peer.renewal !== null && nowUs - peer.renewal.startedUs >= LONG_WAIT_US) return true;
   const { heartbeatTicks, tickUs, leaderLeaseUs } = s.options.config.raft;
@@ -64,7 +64,7 @@ function isLeaseAtRisk(s: Store, peer: Peer, nowUs: number): boolean {
   return !hasQuorum(peer.region, ({ id }) => id === peer.id || (peer.heardUs?.get(id) ?? 0) >= dueUs);
 }
 
-/** The lock of a transaction on a key, if this store leads the key's Region. */
+/** Returns the transaction lock on a key if this store leads the key's Region, else null. */
 export function ledLock(s: Store, key: string): { readonly region: number; readonly lock: Lock } | null {
   const encoded = encodeRawKey(key);
   const applied = lockOf(s.engine, encoded);

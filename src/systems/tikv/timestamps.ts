@@ -11,28 +11,28 @@ import { BatchTsoProvider, HybridClock } from '../timestamps/index.ts';
 import type { RawCas, RawScan, ReceivedWrite } from './msg.ts';
 import type { ProposalWork } from './raftstore/command.ts';
 
-/** Who waits for timestamps. */
+/** An operation that waits for timestamps from PD. */
 export type TsWaiter =
-  /** A leader that may not stamp before its flush. */
+  /** A leader that must not assign timestamps until the cache is flushed. */
   | { readonly type: 'flush'; readonly region: RegionId; readonly term: number; readonly version: number }
-  /** A backup that may not read before its flush. */
+  /** A backup that must not read until the cache is flushed. */
   | { readonly type: 'backup'; readonly from: ProcessId; readonly message: RawScan }
-  /** A round of resolved ts, in a store whose cache is empty, or that has none. */
+  /** A resolved-ts round in a store whose timestamp cache is empty or disabled. */
   | { readonly type: 'round' }
   | (WaitingWrite & { readonly attempts: number });
 
-/** A write that found the cache used up: in the storage layer, or as it was to be proposed. */
+/** A write that found the timestamp cache empty, either in the storage layer or just before its proposal. */
 type WaitingWrite =
   | { readonly type: 'write'; readonly from: ProcessId; readonly message: ReceivedWrite }
   | { readonly type: 'cas'; readonly from: ProcessId; readonly message: RawCas }
   | { readonly type: 'latched-cas'; readonly task: number }
   | { readonly type: 'proposal'; readonly work: ProposalWork };
 
-/** A waiter that is done, and how. */
+/** A waiter whose wait has ended, with the result. */
 export interface TsReady {
   readonly waiter: TsWaiter;
   readonly ts: Ts | null;
-  /** Null when it got one. */
+  /** The reason why the request for timestamps failed, or null if it succeeded. */
   readonly error: BusyReason | null;
 }
 
@@ -41,22 +41,22 @@ export interface TsTimeout {
   readonly id: number;
 }
 
-/** A call to PD without an answer is given up after this long (tikv: components/pd_client/src/lib.rs, REQUEST_TIMEOUT). */
+/** The timeout of a call to PD (tikv: components/pd_client/src/lib.rs, REQUEST_TIMEOUT). */
 export const PD_TIMEOUT_US = 2_000_000;
 
 /**
- * The store's causal timestamp provider and its line to PD: one call under way at a time, renewed in the
- * background, flushed on leadership, merge and backup. In the first generation (`clock` is not null) the timer only
- * refreshes a hybrid clock and nothing is ever flushed. A store without raw keys, or with `causalTs.cache` off, caches nothing, and asks PD
- * for each timestamp that it needs.
+ * The store's causal timestamp provider and its calls to PD, of which one is in flight at a time. The cache is renewed in the background,
+ * and flushed on a new leadership, a merge and a backup. In the first generation (`clock` is not null) the timer only refreshes a hybrid
+ * clock and nothing is ever flushed. A store without raw keys, or with `causalTs.cache` off, caches nothing, and asks PD for each timestamp
+ * that it needs.
  */
 export class StoreTimestamps {
   provider: BatchTsoProvider;
-  /** The store's clock in generation `hlc`, else null. */
+  /** The store's hybrid clock in generation `hlc`, else null. */
   clock: HybridClock | null;
-  /** Generation `hlc`: the largest resolved ts that any store may have published, as far as this one has heard. Durable. */
+  /** In generation `hlc`: the largest resolved ts that any store may have published, as far as this store knows. Survives a crash. */
   promised: Ts = TS_ZERO;
-  /** The newest timestamp of PD that has set the clock. */
+  /** The newest PD timestamp with which the hybrid clock was refreshed. */
   private lastTso: Ts = TS_ZERO;
   private lastRefresh = 0;
   private lastAnswered = 0;
@@ -66,7 +66,7 @@ export class StoreTimestamps {
   private readonly pd: PdMembers;
   private readonly waiters = new Map<number, TsWaiter>();
   private nextWaiter = 1;
-  /** Set by the first batch: the store serves writes only from then on. */
+  /** True once the first batch of timestamps has arrived. The store serves writes only from then on. */
   ready = false;
 
   constructor(config: SystemConfig, rules: RuleSet, pd: PdMembers, caches = true) {
@@ -87,7 +87,10 @@ export class StoreTimestamps {
     if (this.caches) this.onRenewTimer(ctx);
   }
 
-  /** A round of resolved ts renews an empty cache as a write does (tikv: components/cdc/src/endpoint.rs, async_get_ts). */
+  /**
+   * Requests a timestamp for a resolved-ts round. This renews an empty cache, as a write does (tikv: components/cdc/src/endpoint.rs,
+   * async_get_ts).
+   */
   requestForRound(ctx: ActorContext): void {
     this.request(!this.caches, { type: 'round' }, ctx);
   }
@@ -99,19 +102,22 @@ export class StoreTimestamps {
     ctx.setTimer(this.clock === null ? renewUs : hlcRefreshUs, { kind: 'ts.renew' });
   }
 
-  /** A clock needs no answer: it counts on. Only a member that stays silent is given up, and the next one gets as long. */
+  /**
+   * Asks PD for a timestamp to refresh the hybrid clock, which keeps counting without a reply. Switches to the next PD member only after a
+   * whole timeout without replies.
+   */
   private refresh(everyUs: number, ctx: ActorContext): void {
     const timeoutTicks = Math.max(2, Math.floor(PD_TIMEOUT_US / everyUs) + 1);
     if (++this.unanswered % timeoutTicks === 0) this.pd.tryNext();
     this.call({ id: ++this.lastRefresh, count: 1 }, ctx);
   }
 
-  /** How often the clock has asked PD so far. */
+  /** The number of refresh requests sent to PD so far. */
   get refreshes(): number {
     return this.lastRefresh;
   }
 
-  /** A timestamp that PD granted to a later call than the first `refreshes`; null while there is none. It makes that call if need be. */
+  /** Returns a timestamp that PD granted after the first `refreshes` requests, or null if none has arrived. Sends a request if needed. */
   grantedAfter(refreshes: number, ctx: ActorContext): Ts | null {
     if (this.lastRefresh === refreshes) this.call({ id: ++this.lastRefresh, count: 1 }, ctx);
     return this.lastAnswered > refreshes ? this.lastTso : null;
@@ -129,7 +135,10 @@ export class StoreTimestamps {
     return this.clock === null ? this.provider.getTs() : this.clock.next();
   }
 
-  /** For a resolved ts. A hybrid clock may have counted past PD, which has yet to grant those timestamps to transactions. */
+  /**
+   * Returns a candidate for the resolved ts. A hybrid clock is capped at PD's last timestamp: PD may still grant later ones to
+   * transactions.
+   */
   getCandidate(): Ts | null {
     // PD has missed a refresh, so the candidate would be the same as before.
     if (this.unanswered > 1) return null;
@@ -137,7 +146,7 @@ export class StoreTimestamps {
     return ts === null || this.clock === null ? ts : minTs(ts, this.lastTso);
   }
 
-  /** A hybrid clock stays above `ts` from now on. */
+  /** Keeps the hybrid clock, if there is one, above `ts` from now on. */
   promise(ts: Ts): void {
     if (this.clock === null || ts <= this.promised) return;
     this.promised = ts;
@@ -152,7 +161,7 @@ export class StoreTimestamps {
     this.request(true, { type: 'backup', from, message }, ctx);
   }
 
-  /** False when the write has waited often enough (TsoBatchUsedUp). */
+  /** Queues a write until the next batch of timestamps. Returns false if the write has used up its attempts (TsoBatchUsedUp). */
   waitForBatch(write: WaitingWrite, attempts: number, ctx: ActorContext): boolean {
     if (ctx.reaches('ts.write-tries', attempts)) return false;
     ctx.sometimes('ts.write-waits-for-batch');
@@ -178,19 +187,19 @@ export class StoreTimestamps {
     return this.finish(outcome, storeId, ctx);
   }
 
-  /** That call is still under way. */
+  /** True if the call to PD with this id is still in flight. */
   waitsFor(id: number): boolean {
     return this.provider.outstanding?.id === id;
   }
 
-  /** The line to PD broke, or a call took too long. */
+  /** Fails the call in flight, after a timeout or the loss of the connection to PD. */
   onLost(storeId: StoreId, ctx: ActorContext): readonly TsReady[] {
     const call = this.provider.outstanding;
     if (call === null) return [];
     return this.finish(this.provider.onRenewFailed(call.id), storeId, ctx);
   }
 
-  /** A raw write in a cluster of tables, such as one typed by hand, makes the store begin to cache. */
+  /** Turns the cache on for the first raw write in a cluster of tables, such as a write typed in the console. */
   private needCache(ctx: ActorContext): void {
     if (this.caches || !this.config.causalTs.cache) return;
     this.provider.caches = true;
@@ -212,7 +221,7 @@ export class StoreTimestamps {
     for (const ended of outcome.ended) {
       const waiter = this.waiters.get(ended.waiter);
       this.waiters.delete(ended.waiter);
-      // A round is served first, or a steady stream of writes could starve it.
+      // A resolved-ts round takes its timestamp first, or a steady stream of writes could starve it.
       const ts = ended.ts ?? (waiter?.type === 'round' && ended.error === null ? this.getTs() : null);
       if (waiter !== undefined) done.push({ waiter, ts, error: ended.error });
     }
@@ -231,7 +240,7 @@ export class StoreTimestamps {
     ctx.send(this.pd.current, request);
   }
 
-  /** `pd`: the clone's own line to PD. */
+  /** Returns a copy that uses `pd` as its connection to PD. */
   clone(pd: PdMembers): StoreTimestamps {
     const copy = new StoreTimestamps(this.config, this.rules, pd);
     copy.unanswered = this.unanswered;

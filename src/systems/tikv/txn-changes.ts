@@ -1,15 +1,15 @@
 import type { Ts } from '../../model/ts.ts';
 import type { ColumnFamily, Lock } from './txn-records.ts';
 
-/** One change of one column family, as it stands in the raft log. `value` null deletes. */
+/** One change to one column family, as stored in the Raft log. A null `value` deletes. */
 export interface Modify {
   readonly cf: ColumnFamily;
-  /** Storage key: with a ts suffix, except in `lock`. */
+  /** The storage key, which has a ts suffix except in the `lock` column family. */
   readonly key: string;
   readonly value: string | null;
 }
 
-/** What a command means for one key (encoded): for the trace. */
+/** A command's effect on one encoded key, for the trace. */
 export type TxnChange =
   | { readonly type: 'prewrite'; readonly key: string; readonly lock: Lock; readonly value: string | null }
   | {
@@ -24,5 +24,5 @@ export type TxnChange =
   /** A pessimistic lock is taken, or removed without a record. */
   | { readonly type: 'lock' | 'unlock'; readonly key: string; readonly startTs: Ts }
   | { readonly type: 'rollback'; readonly key: string; readonly startTs: Ts }
-  /** The client is alive: the lock of its primary, with a longer time. */
+  /** A transaction heartbeat: the primary lock with an extended TTL. */
   | { readonly type: 'heart-beat'; readonly key: string; readonly lock: Lock };

@@ -12,48 +12,48 @@ import { TS_ZERO } from '../../model/ts.ts';
  */
 export type ColumnFamily = 'default' | 'lock' | 'write';
 
-/** A value up to this many bytes stands in the lock and in the write record (TiKV, SHORT_VALUE_MAX_LEN = 255). */
+/** A value up to this many bytes is inlined in the lock and in the write record (TiKV, SHORT_VALUE_MAX_LEN = 255). */
 export const SHORT_VALUE_MAX_BYTES = 255;
 
-/** A `pessimistic` lock only keeps other writers out. A prewrite replaces it with one of the others. */
+/** The type of a lock. A `pessimistic` lock only blocks other writers, and a prewrite replaces it with one of the other types. */
 export type LockType = 'put' | 'delete' | 'lock' | 'pessimistic';
 
-/** Frozen. Keys are encoded, without ts. */
+/** A transaction's lock on a key. Immutable. Its keys are encoded, without a ts. */
 export interface Lock {
   readonly type: LockType;
-  /** Encoded key of the transaction's primary, which decides for all of it. */
+  /** The encoded primary key, whose state decides the outcome of the whole transaction. */
   readonly primary: string;
   readonly startTs: Ts;
-  /** How long after `startTs` others must leave it alone, ms. */
+  /** The lock's TTL in ms from `startTs`. Until then other transactions must not roll it back. */
   readonly ttlMs: number;
-  /** The commit ts will not be smaller. */
+  /** The lower bound of the transaction's commit ts. */
   readonly minCommitTs: Ts;
-  /** Inlined value; null: in `default`, or none. */
+  /** The inlined value. Null if the value is in the `default` column family, or if there is none. */
   readonly shortValue: string | null;
   /** Encoded keys of the secondaries, in the primary's lock of an asynchronous commit; null otherwise. */
   readonly secondaries: readonly string[] | null;
   readonly asyncCommit: boolean;
-  /** Id of the cluster that a changefeed has copied it from (txn_source); absent: an application wrote it. */
+  /** The id of the cluster that a changefeed copied the write from (txn_source). Absent if an application wrote it. */
   readonly source?: number | undefined;
-  /** Of a pessimistic transaction: it has seen every version up to here. */
+  /** For a pessimistic transaction: the timestamp up to which it has seen every version of the key. */
   readonly forUpdateTs?: Ts | undefined;
 }
 
-/** Its commit will change the key. Only such a lock stops a reader or a resolved ts, and reaches a capture. */
+/** True if committing the lock changes the key. Only such a lock blocks readers, holds back the resolved ts, and is sent to captures. */
 export function changesKey({ type }: Lock): boolean {
   return type === 'put' || type === 'delete';
 }
 
 export type WriteType = 'put' | 'delete' | 'lock' | 'rollback';
 
-/** Frozen. */
+/** A record of the `write` column family. Immutable. */
 export interface WriteRecord {
   readonly type: WriteType;
   readonly startTs: Ts;
   readonly shortValue: string | null;
-  /** A transaction with this commit ts as its start ts was rolled back too. */
+  /** True if the transaction whose start ts equals this record's commit ts was rolled back. */
   readonly overlappedRollback: boolean;
-  /** That mark was added after the commit. TiKV tells such a record by its GC fence. */
+  /** True if the overlapped rollback was marked after the commit. TiKV recognises such a record by its GC fence. */
   readonly isRewritten?: boolean;
   readonly source?: Lock['source'];
 }
@@ -146,12 +146,12 @@ export function decodeWrite(bytes: string): WriteRecord {
   return { type, startTs, shortValue, overlappedRollback, isRewritten, source };
 }
 
-/** The key of a version: newer ones sort first. */
+/** Returns the storage key of a version. Newer versions sort first. */
 export function versionKey(encodedKey: string, ts: Ts): string {
   return encodedKey + encodeTsSuffix(ts);
 }
 
-/** Key and ts of a version's key. */
+/** Splits a version's storage key into the encoded key and the timestamp. */
 export function splitVersion(storageKey: string): { readonly encodedKey: string; readonly ts: Ts } {
   return { encodedKey: stripTs(storageKey), ts: decodeTsSuffix(storageKey) };
 }
@@ -161,7 +161,7 @@ function typeOf<T extends string>(codes: Readonly<Record<T, string>>, code: stri
   assert(false, `unknown record type ${JSON.stringify(code)}`);
 }
 
-/** Seven bits a byte, low ones first, the top bit while more follow (as in protocol buffers). */
+/** Encodes an integer as in protocol buffers: seven bits per byte, lowest first, with the top bit set if more bytes follow. */
 function varint(value: number): string {
   let out = '';
   let rest = value;

@@ -4,7 +4,7 @@ import type { Region } from '../../model/region.ts';
 import type { OperatorStep } from '../pd/msg.ts';
 import { MiniCluster } from '../testing/mini-cluster.ts';
 
-/** Nobody writes: what followers are not told at once they hear with the next heartbeat, up to 0.2 s later. */
+/** With no writes, followers learn a commit that is not broadcast at once only from the next heartbeat, up to 0.2 s later. */
 const AT_ONCE_S = 0.03;
 
 function quiet(splitKeys: readonly string[] = []): MiniCluster {
@@ -36,7 +36,7 @@ test('so is a merge: prepared, committed and the source gone from all stores', (
   const target = c.regionOn(2, 2);
   if (target === null) throw new Error('no target');
   c.admin(1, { type: 'merge', target });
-  // Wishes are tried at ticks, every 0.1 s.
+  // Pending merges are tried at each tick, every 0.1 s.
   while (c.count('region.merge-prepared') === 0) c.run(0.001);
   c.run(AT_ONCE_S);
   expect(everywhere(c)).toEqual([null, null, null]);

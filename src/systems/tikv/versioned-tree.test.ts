@@ -15,7 +15,7 @@ function sorted(model: Model, startKey = ''): [string, string][] {
   return [...model].filter(([key]) => key >= startKey).sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** What one sees from a random key on, in each of the ways to look. */
+/** Returns the results of each kind of lookup from a random key, for both the tree and the model. */
 function seen({ tree, model }: Pair, rng: Rng): { readonly tree: unknown; readonly model: unknown } {
   const from = keyOf(rng);
   const below = sorted(model).filter(([key]) => key < from);
@@ -86,7 +86,7 @@ test('a copy that writes the same again ends like the first, and shares everythi
   const shared: unknown = Reflect.get(first.tree, 'written');
   expect(Reflect.get(replay.tree, 'written')).toBe(shared);
   first.tree.set('a', 'yours');
-  // What is not the same makes it leave.
+  // A write that differs from the recorded one moves the copy to its own tree.
   replay.tree.set('a', 'mine');
   replay.tree.set('b', 'too');
   expect([replay.tree.get('a'), first.tree.get('a'), first.tree.get('b')]).toEqual([

@@ -4,19 +4,19 @@ import { SharedAcrossCopies } from '../../base/shared-across-copies.ts';
 import type { StringPool } from '../../base/string-pool.ts';
 import { NEVER, Writes } from './writes.ts';
 
-// The package is CommonJS: bundlers hand over its class directly, Node's own loader wraps it.
+// The package is CommonJS: bundlers import its class directly, but Node's own loader wraps it.
 const BTree = ((SortedBTree as { default?: typeof SortedBTree }).default ??
   SortedBTree) as typeof SortedBTree;
 
-/** The value, or the place of the newest write where they are counted. */
+/** A key's value or, once the write history is recorded, the position of the key's newest write. */
 type Entry = string | number;
 
-/** Everything that was ever written, for all who look at it. */
+/** The tree and the write history that all copies of a {@link VersionedTree} share. */
 class Written extends SharedAcrossCopies {
-  /** Null while no copy was made: then what is replaced or deleted is gone. */
+  /** The write history. Null until the first copy is made; until then, overwritten and deleted values are discarded. */
   writes: Writes | null = null;
 
-  /** `strings`: where values are kept once writes are counted. */
+  /** `strings` is the pool that holds the values once the write history is recorded. */
   constructor(
     readonly tree: SortedBTree<string, Entry>,
     readonly strings: StringPool,
@@ -26,15 +26,14 @@ class Written extends SharedAcrossCopies {
 }
 
 /**
- * An ordered map of binary strings of which copies cost nothing, however far apart they stand: all of them look at one tree
- * of everything written, each up to its own place.
+ * An ordered map of binary strings that is copied in constant time. All copies share one tree with the history of all writes,
+ * and each sees that history up to its own position.
  *
  *     writes        0   1   2   3   4   5   6   7
- *     a keyframe  ──────────┤ place 3
- *     the run     ──────────────────────────────┤ place 8
+ *     a keyframe  ──────────┤ position 3
+ *     the run     ──────────────────────────────┤ position 8
  *
- * A copy that falls behind and writes the same again (a replay) only moves on; one that writes something else gets a tree of
- * its own.
+ * A copy that repeats the recorded writes (a replay) only advances its position. A copy that writes something else gets its own tree.
  */
 export class VersionedTree {
   constructor(
@@ -43,7 +42,7 @@ export class VersionedTree {
     private count = 0,
   ) {}
 
-  /** An empty one; trees whose values are mostly the same share `strings`. */
+  /** Returns an empty tree. Trees with mostly the same values should share the pool `strings`. */
   static over(strings: StringPool): VersionedTree {
     return new VersionedTree(new Written(newTree(), strings));
   }
@@ -64,7 +63,7 @@ export class VersionedTree {
     if (this.has(this.written.tree.get(key))) this.write(key, null);
   }
 
-  /** `endKey` '' means the end of all. */
+  /** Deletes a half-open range of keys. An `endKey` of '' means no upper bound. */
   deleteRange(startKey: string, endKey: string): void {
     const keys: string[] = [];
     for (const key of this.keys(startKey)) {
@@ -74,10 +73,10 @@ export class VersionedTree {
     for (const key of keys) this.write(key, null);
   }
 
-  /** The first entry at or after `key`. */
+  /** Returns the first entry at or after `key`. */
   firstFrom(key: string): readonly [string, string] | undefined {
     const { tree } = this.written;
-    // Most often the very first one can be seen, and an iterator costs more.
+    // The first entry is usually visible to this copy, and an iterator costs more than this lookup.
     const pair = tree.getPairOrNextHigher(key);
     if (pair === undefined) return undefined;
     const value = this.visible(pair[1]);
@@ -86,7 +85,7 @@ export class VersionedTree {
     return undefined;
   }
 
-  /** From `startKey` on, ascending. */
+  /** Yields the entries from `startKey` on, in ascending order. */
   *entries(startKey: string): Generator<readonly [string, string]> {
     for (const [key, entry] of this.written.tree.entries(startKey)) {
       const value = this.visible(entry);
@@ -94,12 +93,12 @@ export class VersionedTree {
     }
   }
 
-  /** Keys from `startKey` on, ascending. */
+  /** Yields the keys from `startKey` on, in ascending order. */
   *keys(startKey: string): Generator<string, undefined> {
     for (const [key, entry] of this.written.tree.entries(startKey)) if (this.has(entry)) yield key;
   }
 
-  /** Below `endKey`, descending. */
+  /** Yields the entries below `endKey`, in descending order. */
   *entriesReversed(endKey: string): Generator<readonly [string, string]> {
     for (const [key, entry] of this.written.tree.entriesReversed(endKey, undefined, true)) {
       const value = this.visible(entry);
@@ -107,7 +106,7 @@ export class VersionedTree {
     }
   }
 
-  /** A keyframe is a copy too, and the first one of a store that joined during the run. */
+  /** Starts the write history before a keyframe is taken. For a store that joined during the run, a keyframe is the first copy. */
   [NORMALISE_LAYOUT_METHOD](): void {
     if (this.written.writes === null) this.countWrites();
   }
@@ -117,7 +116,7 @@ export class VersionedTree {
     return new VersionedTree(this.written, this.place, this.count);
   }
 
-  /** A copy to read from, which leaves a run that makes no other copies as small as it was. */
+  /** Returns a read-only copy. Unlike `clone`, it does not start the write history, so a run without other copies stays small. */
   snapshot(): VersionedTree {
     if (this.written.writes !== null) return this.clone();
     const { tree, strings } = this.written;
@@ -131,7 +130,7 @@ export class VersionedTree {
     return place === NEVER ? null : writes.valueAt(place);
   }
 
-  /** True when {@link visible} finds something. */
+  /** True if {@link visible} would return a value. */
   private has(entry: Entry | undefined): boolean {
     if (typeof entry !== 'number') return entry !== undefined;
     const writes = this.written.writes as Writes;
@@ -158,7 +157,7 @@ export class VersionedTree {
       tree.set(key, writes.add(value, typeof known === 'number' ? known : NEVER));
   }
 
-  /** Another one has written at this place already, to another key than the one that `known` tells of, or something else. */
+  /** True if another copy has already recorded a different key or value at this position. `known` is the entry of the key being written. */
   private differsFromRecorded(known: Entry | undefined, value: string | null): boolean {
     const { writes } = this.written;
     const { place } = this;
@@ -170,7 +169,7 @@ export class VersionedTree {
     );
   }
 
-  /** From here on it has a tree of its own. */
+  /** Moves this copy to a tree of its own. */
   private part(): void {
     const tree = newTree();
     for (const [key, value] of this.entries('')) tree.set(key, value);
@@ -178,7 +177,7 @@ export class VersionedTree {
     this.countWrites();
   }
 
-  /** From here on nothing written is forgotten. */
+  /** Starts recording the write history, with the current entries as its first writes. */
   private countWrites(): void {
     const { tree, strings } = this.written;
     const writes = new Writes(strings);

@@ -3,37 +3,37 @@ import { STRINGS_PER_PAGE } from '../../base/string-pool.ts';
 
 const PAGE = 1_024;
 
-/** The place before a key's first write. */
+/** The position that stands for "before the key's first write". */
 export const NEVER = -1;
-/** What was written is nothing: the key was deleted. */
+/** The value recorded for a deletion. */
 const DELETED = -1;
 
-/** Writes in a row. */
+/** A fixed-size page of consecutive writes. */
 class WritesPage {
-  /** Of each: which of `held`, and where on it; or `DELETED`. */
+  /** For each write: the index of its value's page in `held` and the offset in that page, as one number; or `DELETED`. */
   readonly values = new Int32Array(PAGE);
-  /** Null: each of them is its key's first. */
+  /** For each write, the position of the previous write to its key. Null if every write on this page is its key's first. */
   earlier: Int32Array | null = null;
   readonly held: StringPage[] = [];
 }
 
 /**
- * Every write to a tree by its place, without the keys, which the tree has: what was written (null: deleted) and the place of the
- * write to the same key before it. In pages, because a run that keeps its history keeps all of it: 4 bytes a write, 4 more
- * where keys are written again, and what the pool needs for a value, which all replicas share.
+ * The history of writes to a tree, by position. Each write has its value (null for a deletion) and the position of the previous write to
+ * the same key; the keys are in the tree. The layout is compact and paged, because a run with history keeps every write: 4 bytes per write,
+ * 4 more where keys are overwritten, and the value in a pool that all replicas share.
  */
 export class Writes {
   private count = 0;
   private readonly pages: WritesPage[] = [];
 
-  /** Where values are kept. */
+  /** `strings` is the pool that holds the values. */
   constructor(private readonly strings: StringPool) {}
 
   get length(): number {
     return this.count;
   }
 
-  /** Returns its place. */
+  /** Appends a write and returns its position. */
   add(value: string | null, earlier: number): number {
     const place = this.count++;
     const offset = place % PAGE;
@@ -58,7 +58,7 @@ export class Writes {
     return (held[Math.floor(value / STRINGS_PER_PAGE)] as StringPage).at(value % STRINGS_PER_PAGE);
   }
 
-  /** Of the writes to one key, from the one at `newest` back: the place of the last one before `end`, or `NEVER`. */
+  /** Returns the position of a key's last write before `end`, or `NEVER`. `newest` is the position of the key's newest write. */
   lastBefore(newest: number, end: number): number {
     let place = newest;
     while (place >= end) place = this.pageOf(place).earlier?.[place % PAGE] ?? NEVER;

@@ -6,13 +6,13 @@ import type { Store } from '../raftstore/state.ts';
 import type { Downstream } from './delegate.ts';
 import type { CdcEndpoint } from './endpoint.ts';
 
-/** A resolved ts that did not rise for this long is held by something: several rounds. */
+/** A resolved ts counts as stalled if it has not advanced for this long, which is several rounds. */
 const HELD_US = 500_000;
 
 /**
- * What holds the Region's resolved ts down and since when; null when only the interval does. The
- * nearest reason wins: a subscription must first be initialized, then the round must find a quorum, then no guard may be
- * in the way, then the endpoint and the channel must let it through.
+ * Returns what holds back the Region's resolved ts and for how long, or null if only the interval between rounds does. The first reason in
+ * this order wins: a subscription is not initialized, the round has no timestamp or quorum, a write or lock is pending, the channel or the
+ * endpoint has a backlog.
  */
 export function blame(s: Store, cdc: CdcEndpoint, peer: Peer, nowUs: number): ResolvedTsHoldReason | null {
   const { id } = peer.region;
@@ -50,7 +50,7 @@ function scanning(
   return [state === 'uninitialized' ? 'held.waits-for-snapshot' : 'held.scan-running', lastsUs];
 }
 
-/** How long no subscriber's resolved ts has risen; 0 when that is not long. */
+/** Returns the time since any subscriber's resolved ts last advanced, or 0 if that is too short to count as stalled. */
 function stillSince(subscriptions: readonly Downstream[], nowUs: number): number {
   let risenUs = 0;
   for (const each of subscriptions) if (each.risenUs > risenUs) risenUs = each.risenUs;

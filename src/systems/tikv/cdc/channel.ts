@@ -6,14 +6,14 @@ import type { CdcRules } from './rules.ts';
 
 export type EventFeedMessage = CdcEventBatch | CdcResolved;
 
-/** The stream to a capture, or the one to a changefeed there that has its own: `capture-a`, `capture-a/cf-2`. */
+/** Identifies the shared stream to a capture (`capture-a`), or a changefeed's own stream (`capture-a/cf-2`). */
 export type StreamId = string;
 
 export function streamId(to: ProcessId, own: ChangefeedId | undefined): StreamId {
   return own === undefined ? to : `${to}/${own}`;
 }
 
-/** The event feed on one stream. `credit`: bytes it may still be sent before it must say that it took some in. */
+/** The event feed on one stream. `credit` is the number of bytes that may be sent before the next window update. */
 interface Channel {
   readonly to: ProcessId;
   readonly own: ChangefeedId | undefined;
@@ -26,11 +26,11 @@ interface Channel {
  * The event feeds of a store, one on each stream, under one memory quota:
  *
  *     endpoint ──▶ channel (counts against the quota) ──window open──▶ stream ──▶ capture
- *                                                          ▲                        │ took in half a window
+ *                                                          ▲                        │ consumed half a window
  *                                                          └──── cdc.window-update ─┘
  *
- * A capture that takes nothing in leaves its event feed in the channel. What the scans send waits for room; what was applied
- * cannot be refused, so where the quota is spent the Region is given up with Congested (R-CONGESTION).
+ * If a capture consumes nothing, its events pile up in the channel. Scans wait for room. Applied changes cannot wait, so if the quota
+ * is used up, the Region's subscriptions end with Congested (R-CONGESTION).
  */
 export class Channels {
   private readonly store: StoreId;
@@ -47,7 +47,7 @@ export class Channels {
     this.rules = rules;
   }
 
-  /** True when `bytes` more would exceed the quota. */
+  /** True if `bytes` more would exceed the quota. */
   isCongested(bytes: number): boolean {
     return this.used + bytes > this.config.sinkMemoryQuotaBytes && this.rules.congestion;
   }
@@ -59,7 +59,7 @@ export class Channels {
   send(stream: StreamId, untold: EventFeedMessage, ctx: ActorContext): void {
     let channel = this.byStream.get(stream);
     if (channel === undefined) {
-      // The name of a stream of schema changes has a slash of its own.
+      // The name of a stream of schema changes itself contains a slash.
       const [to = '', ...rest] = stream.split('/');
       const own = rest.length === 0 ? undefined : rest.join('/');
       channel = { to, own, credit: this.config.streamWindowBytes, bytes: 0, messages: [] };
@@ -87,7 +87,7 @@ export class Channels {
     ctx.trace({ kind: 'cdc.sink-memory', store, used, quota, largest });
   }
 
-  /** The capture took `bytes` in: what waits for it goes out as far as that reaches. */
+  /** Adds the bytes that the capture has consumed to the stream's credit, and sends queued messages while credit remains. */
   onWindowUpdate(stream: StreamId, bytes: number, ctx: ActorContext): void {
     const channel = this.byStream.get(stream);
     if (channel === undefined) return;
@@ -107,7 +107,7 @@ export class Channels {
     this.use(-bytesSent, ctx);
   }
 
-  /** Every stream to the capture is closed: what waited for them is dropped. */
+  /** Closes all streams to a capture and drops their queued messages. */
   close(connection: ProcessId, ctx: ActorContext): void {
     for (const [stream, channel] of this.byStream) {
       if (channel.to !== connection) continue;

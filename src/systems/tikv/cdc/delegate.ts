@@ -13,7 +13,7 @@ import { LockTracker } from '../resolved-ts/lock-tracker.ts';
  *     resolved ts:  no                  no                          yes (R-NO-RTS-BEFORE-INIT)
  */
 export interface Downstream {
-  /** Unique on this store, over all connections. */
+  /** The subscription's id, unique across all connections of this store. */
   readonly key: number;
   readonly requestId: number;
   readonly connection: ProcessId;
@@ -24,37 +24,38 @@ export interface Downstream {
   readonly range: KeyRange;
   readonly state: 'uninitialized' | 'initializing' | 'normal';
   readonly resolvedTs: Ts;
-  /** When it entered its state, and when its resolved ts last rose (0: never). */
+  /** The time at which the subscription was registered or, once it is `normal`, at which its scan ended. */
   readonly sinceUs: number;
+  /** The time at which the subscription's resolved ts last advanced, or 0 if it never has. */
   readonly risenUs: number;
-  /** Leave out what a changefeed has written here. */
+  /** True to omit rows that a changefeed wrote to this cluster. */
   readonly filterLoop?: true | undefined;
 }
 
-/** An incremental scan on its way through a snapshot. */
+/** The progress of an incremental scan through its snapshot. */
 export interface Scan {
-  /** As it was when its snapshot was taken. */
+  /** The subscription, as of the time of the snapshot. */
   readonly downstream: Downstream;
   readonly region: RegionId;
   readonly snapshot: KvSnapshot;
-  /** The whole Region at that moment, whatever of it was asked for. */
+  /** The Region's whole range at the time of the snapshot, even if only a part was subscribed to. */
   readonly range: KeyRange;
-  /** Storage key to go on from. */
+  /** The storage key at which the scan continues. */
   readonly position: string;
-  /** Locks first, then raw keys (`default`), then what transactions committed (`write`). */
+  /** The column family being scanned: first `lock`, then `default` for raw keys, then `write` for committed transactions. */
   readonly cf: 'lock' | 'default' | 'write';
   readonly rows: number;
-  /** The thread it runs on. */
+  /** The scan thread that runs this scan. */
   readonly thread: number;
 }
 
 /** A Region with subscribers, on its leader's store. */
 export class Delegate {
   readonly region: RegionId;
-  /** Batches of another observe id are ghosts of an earlier leadership (R-OBSERVE-ID). */
+  /** Identifies this observation of the Region. Batches with another id are from an earlier leadership, and are ignored (R-OBSERVE-ID). */
   readonly observeId: number;
   downstreams: Downstream[] = [];
-  /** False when observation has stopped though somebody is still subscribed (R-KEEP-OBSERVING off). */
+  /** False if observation has stopped although subscribers remain, which happens only without R-KEEP-OBSERVING. */
   observing = true;
   locks = new LockTracker();
 

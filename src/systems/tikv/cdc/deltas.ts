@@ -13,7 +13,7 @@ import type { CdcState } from './state.ts';
 import { broadcastTxns } from './txn-event-feed.ts';
 import type { Delta } from './txn-rows.ts';
 
-/** What was applied, in the order of the log: rows, and the commands that end the subscription. */
+/** Handles applied commands in log order: sends their rows to the subscribers, and stops at a command that ends the subscriptions. */
 export function onBatch(
   c: CdcState,
   region: RegionId,
@@ -24,7 +24,7 @@ export function onBatch(
   const delegate = c.delegates.get(region);
   if (delegate === undefined || !delegate.observing) return;
   if (c.rules.observeId && delegate.observeId !== observeId) return;
-  // A Region may hold both; only one of the two gathers at a time, so that the order of the log is kept.
+  // A Region may hold both raw and transactional rows. Only one list is filled at a time, to keep the order of the log.
   let rows: CdcRow[] = [];
   let txns: CdcTxnRow[] = [];
   const flush = (): void => {
@@ -66,7 +66,7 @@ function broadcast(c: CdcState, delegate: Delegate, rows: readonly CdcRow[], ctx
     const whole = downstream.range.startKey === '' && downstream.range.endKey === '';
     const mine = whole ? rows : rows.filter((row) => rangeContains(downstream.range, encodeRawKey(row.key)));
     if (mine.length === 0) continue;
-    // It is applied and cannot be refused; so the Region is given up, and scanned again later.
+    // Applied rows cannot wait for room, so the Region's subscriptions end, and the Region is scanned again later.
     if (c.channels.isCongested(rowBytes(mine))) {
       endRegion(c, delegate.region, delegate.observeId, { type: 'Congested' }, ctx);
       return;

@@ -5,7 +5,7 @@ import type { Delegate, Downstream } from './delegate.ts';
 import { sendError } from './event-feed.ts';
 import type { CdcState } from './state.ts';
 
-/** How subscriptions end. */
+/** Functions that end CDC subscriptions. */
 
 export function endDownstream(
   c: CdcState,
@@ -19,7 +19,7 @@ export function endDownstream(
   sendError(c, downstream.stream, delegate.region, downstream.requestId, error, ctx);
 }
 
-/** The whole delegate ends: every subscriber gets the error, and nothing after it (R-NO-EVENT-AFTER-ERROR). */
+/** Ends all subscriptions of a Region. Every subscriber gets the error, and nothing after it (R-NO-EVENT-AFTER-ERROR). */
 export function endRegion(
   c: CdcState,
   region: RegionId,
@@ -41,7 +41,7 @@ export function endRegion(
   drop(c, region, () => true);
 }
 
-/** The subscriber itself leaves: it needs to be told nothing. */
+/** Removes the matching subscriptions without sending an error, because the subscriber itself has deregistered or disconnected. */
 export function unsubscribe(
   c: CdcState,
   region: RegionId,
@@ -55,8 +55,8 @@ export function unsubscribe(
 }
 
 /**
- * Observation stops only when the last subscriber has left. Without R-KEEP-OBSERVING one that leaves before its scan ended
- * takes the observation of the others with it (tikv#12262).
+ * Removes the matching subscriptions, and stops observing the Region if none remain. Without R-KEEP-OBSERVING, removing a subscription
+ * before its scan has ended also stops the observation for the others (tikv#12262).
  */
 function drop(c: CdcState, region: RegionId, matching: (downstream: Downstream) => boolean): void {
   const delegate = c.delegates.get(region);

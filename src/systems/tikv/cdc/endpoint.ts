@@ -51,7 +51,7 @@ export class CdcEndpoint implements RaftstoreObserver {
 
   start(ctx: ActorContext): void {
     const { c } = this;
-    // Observe ids of a former process must not come back.
+    // Observe ids from before a restart must not be reused.
     c.nextObserveId = c.s.incarnation * 1_000_000 + 1;
     this.rounds.arm(c.s.options.config.cdc.minTsIntervalUs, ctx);
   }
@@ -68,12 +68,12 @@ export class CdcEndpoint implements RaftstoreObserver {
     return this.rounds.last;
   }
 
-  /** Tasks in the FIFO. */
+  /** The number of tasks in the FIFO. */
   get queued(): number {
     return this.c.queued;
   }
 
-  /** Bytes that wait for captures, and count against the quota. */
+  /** The bytes queued for captures, which count against the memory quota. */
   get waitingBytes(): number {
     return this.c.channels.used;
   }
@@ -86,7 +86,7 @@ export class CdcEndpoint implements RaftstoreObserver {
     return this.c.delegates.get(region)?.downstreams ?? [];
   }
 
-  /** What else could hold a subscription: tasks of its Region in the FIFO, scans in the queue, messages in its channel. */
+  /** Returns the backlog that can delay a subscription: its Region's tasks in the FIFO, queued scans, and messages in its channel. */
   backlog(region: RegionId, { key, stream }: Downstream): Backlog {
     const { c } = this;
     let tasks = 0;
@@ -102,7 +102,7 @@ export class CdcEndpoint implements RaftstoreObserver {
     return this.rounds.silentStores(nowUs);
   }
 
-  /** The transaction lock that holds this Region's resolved ts down, null without one. */
+  /** Returns the transaction lock that holds back this Region's resolved ts, or null. */
   oldestLock(region: RegionId): TrackedLock | null {
     return this.c.delegates.get(region)?.locks.oldest() ?? null;
   }
@@ -143,12 +143,12 @@ export class CdcEndpoint implements RaftstoreObserver {
 
   onRegionChanged(region: Region, change: RegionChange, ctx: ActorContext): void {
     if (change !== 'split' && change !== 'commit-merge') return;
-    // A scan of an epoch that is over would only waste a thread (tikv#15947).
+    // A scan for an outdated epoch would only waste a thread (tikv#15947).
     if (this.subscriptions(region.id).some((d) => d.state !== 'uninitialized')) return;
     this.end(region.id, { type: 'RegionNotFound' }, ctx);
   }
 
-  /** Without R-DESTROY-EVENT the subscribers never hear of it (tikv#7356). */
+  /** Ends the Region's subscriptions. Without R-DESTROY-EVENT the subscribers are never notified (tikv#7356). */
   onRegionDestroyed(region: RegionId, ctx: ActorContext): void {
     if (this.c.rules.destroyEvent) this.end(region, { type: 'RegionNotFound' }, ctx);
   }
@@ -197,7 +197,7 @@ export class CdcEndpoint implements RaftstoreObserver {
     }
   }
 
-  /* ---- answers of the raftstore ------------------------------------------------------------------------------------- */
+  /* ---- callbacks from the raftstore --------------------------------------------------------------------------------- */
 
   onCaptureReady(peer: Peer, then: Extract<ReadContinuation, { type: 'capture' }>, ctx: ActorContext): void {
     onCaptureReady(this.c, peer, then, ctx);
@@ -223,18 +223,18 @@ export class CdcEndpoint implements RaftstoreObserver {
     const isIdle = this.c.delegates.size === 0;
     if (timestamps.caches && (isIdle || !timestamps.isEmpty))
       this.onTimestamp(isIdle ? null : timestamps.getCandidate(), ctx);
-    // TiKV asks whether or not anything is subscribed. That also tells the store when PD has another leader.
+    // TiKV requests a timestamp even without subscriptions. That is also how the store learns of a new PD leader.
     else timestamps.requestForRound(ctx);
   }
 
-  /** From the store's cache, or from PD where it has none; null when there was no timestamp. */
+  /** Starts a resolved-ts round with a timestamp from the store's cache or from PD. `ts` is null if none was available. */
   onTimestamp(ts: Ts | null, ctx: ActorContext): void {
     this.onRound(this.rounds.begin([...this.c.delegates.keys()], ts, ctx), ctx);
   }
 
   onCheckLeader(from: ProcessId, message: CheckLeader, ctx: ActorContext): void {
     const work: Question = { kind: 'check-leader', from, message };
-    // A look at memory: what it takes is part of the way there and back.
+    // The check only reads memory, so its cost is counted as part of the network round trip.
     ctx.enqueue(CHECK_LEADER_LANE, work, 0);
   }
 
@@ -242,7 +242,7 @@ export class CdcEndpoint implements RaftstoreObserver {
     this.onRound(this.rounds.onAnswer(message, ctx), ctx);
   }
 
-  /** Behind everything that was applied before the candidate was chosen (R-FIFO-ENDPOINT). */
+  /** Queues a round's result for publishing, behind all changes applied before its candidate was chosen (R-FIFO-ENDPOINT). */
   private onRound(resolved: Resolved | null, ctx: ActorContext): void {
     if (resolved === null) return;
     if (this.c.rules.fifoEndpoint) this.c.enqueue({ kind: 'min-ts', ...resolved }, ctx);
@@ -250,10 +250,10 @@ export class CdcEndpoint implements RaftstoreObserver {
   }
 }
 
-/** What waits for a subscription besides its rounds. */
+/** The queued work that can delay a subscription, apart from the resolved-ts rounds. */
 export interface Backlog {
   readonly tasks: number;
-  /** Scans before its own in the queue, -1 when its own is not waiting. */
+  /** The number of scans queued ahead of the subscription's scan, or -1 if that scan is not queued. */
   readonly scansAhead: number;
   readonly messages: number;
 }

@@ -10,18 +10,18 @@ import type { StreamId } from './channel.ts';
 import type { Downstream } from './delegate.ts';
 import type { CdcState } from './state.ts';
 
-/** What goes out on the event feed, each with its record in the trace. */
+/** Sends the messages of the event feed, and records each in the trace. */
 
 const ROW_OVERHEAD_BYTES = 24;
 
-/** What rows take on the wire and in memory. */
+/** Returns the size of raw rows on the wire and in memory. */
 export function rowBytes(rows: readonly CdcRow[]): number {
   let bytes = 16;
   for (const row of rows) bytes += ROW_OVERHEAD_BYTES + row.key.length + simulatedSizeOf(row.value);
   return bytes;
 }
 
-/** Rows were just applied, or come from the incremental scan, whose last batch initializes the subscription. */
+/** The origin of a batch of rows: applied changes, the incremental scan, or the scan's last batch, which initializes the subscription. */
 type RowSource = 'delta' | 'scan' | 'end-of-scan';
 
 export function sendRows(
@@ -51,7 +51,7 @@ export function sendRows(
   c.channels.send(downstream.stream, message, ctx);
 }
 
-/** What rows of transactions take. */
+/** Returns the size of transaction rows on the wire and in memory. */
 export function txnBytes(txns: readonly CdcTxnRow[]): number {
   let bytes = 16;
   for (const { key, value, oldValue } of txns) {
@@ -119,7 +119,10 @@ export function sendError(
   c.channels.send(stream, message, ctx);
 }
 
-/** One ts for many subscriptions of one stream. It is dropped if the quota is spent: the next round brings another (tikv: endpoint.rs). */
+/**
+ * Sends one resolved ts for many subscriptions of a stream. Drops it if the quota is used up, as the next round sends another (tikv:
+ * endpoint.rs).
+ */
 export function sendResolved(
   c: CdcState,
   stream: StreamId,
@@ -132,7 +135,7 @@ export function sendResolved(
   if (!c.channels.isCongested(message.bytes)) c.channels.send(stream, message, ctx);
 }
 
-/** A Region error as subscribers see it. */
+/** Converts a Region error to the error that subscribers receive. */
 export function toCdcError(error: RegionError): CdcError {
   switch (error.type) {
     case 'NotLeader':
@@ -144,7 +147,7 @@ export function toCdcError(error: RegionError): CdcError {
   }
 }
 
-/** What an admin command means to subscribers; null when nothing. */
+/** Returns the error with which an admin command ends subscriptions, or null if it does not end them. */
 export function adminError(change: RegionChange, regions: readonly Region[]): CdcError | null {
   switch (change) {
     case 'split':

@@ -7,7 +7,7 @@ import { sendResolved } from './event-feed.ts';
 import type { Resolved } from '../resolved-ts/rounds.ts';
 import type { CdcState } from './state.ts';
 
-/** What one message of resolved ts is about. */
+/** The subscriptions that share one resolved-ts message. */
 interface Group {
   readonly stream: StreamId;
   readonly ts: Ts;
@@ -15,7 +15,7 @@ interface Group {
   readonly requestIds: number[];
 }
 
-/** Tells every subscriber in one message per stream and ts. */
+/** Sends a round's resolved ts to the subscribers, in one message per stream and ts. */
 export function publish(c: CdcState, { candidate, unapplied, regions }: Resolved, ctx: ActorContext): void {
   const limits = new Map(unapplied.map(({ region, ts }) => [region, ts]));
   const groups = new Map<string, Group>();
@@ -23,7 +23,7 @@ export function publish(c: CdcState, { candidate, unapplied, regions }: Resolved
     const delegate = c.delegates.get(region);
     if (delegate === undefined) continue;
     const raw = minTs(candidate, limits.get(region) ?? candidate);
-    // A transaction whose lock stands may commit at any ts above its start.
+    // A transaction that still holds a lock may commit at any ts above its start ts.
     const ts = c.rules.trackLocks ? minTs(raw, delegate.locks.minTs()) : raw;
     for (const downstream of delegate.downstreams) {
       const ready = downstream.state === 'normal' || !c.rules.noRtsBeforeInit;
@@ -45,7 +45,7 @@ export function publish(c: CdcState, { candidate, unapplied, regions }: Resolved
   }
 }
 
-/** Of `regions`, those without a task that should have been done before task `n` (R-FIFO-ENDPOINT). */
+/** Returns the `regions` that have no unfinished task queued before task `n` (R-FIFO-ENDPOINT). */
 export function withoutHeld(c: CdcState, regions: readonly RegionId[], n: number): readonly RegionId[] {
   const held = new Set<RegionId>();
   for (const [task, region] of c.waiting) {

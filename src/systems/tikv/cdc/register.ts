@@ -15,7 +15,7 @@ import type { CdcState } from './state.ts';
 
 type Capture = Extract<ReadContinuation, { readonly type: 'capture' }>;
 
-/** Subscribes, or says why not. */
+/** Registers a subscription and queues its scan, or sends an error. */
 export function register(c: CdcState, from: ProcessId, message: CdcRegister, ctx: ActorContext): void {
   const { requestId, region } = message;
   const peer = c.s.peers.get(region);
@@ -66,7 +66,7 @@ export function register(c: CdcState, from: ProcessId, message: CdcRegister, ctx
   startScans(c, ctx);
 }
 
-/** The checks in TiKV's order (tikv: components/cdc/src/endpoint.rs, `on_register`); null when none fails. */
+/** Returns the error that rejects a registration, or null. Checks in TiKV's order (tikv: components/cdc/src/endpoint.rs, `on_register`). */
 function refusalOf(
   c: CdcState,
   from: ProcessId,
@@ -79,15 +79,15 @@ function refusalOf(
   const { downstreams } = c.delegates.get(message.region) ?? { downstreams: [] };
   if (downstreams.some((d) => d.connection === from && d.requestId === message.requestId))
     return { type: 'DuplicateRequest' };
-  // Only the version counts here, not confVer.
+  // Only the epoch's version is checked here, not its confVer.
   if (peer.region.epoch.version !== message.epoch.version)
     return { type: 'EpochNotMatch', regions: [peer.region] };
   return null;
 }
 
 /**
- * The read index is applied: from this very apply position on, deltas are observed, and the snapshot holds everything
- * before it (R-SNAPSHOT-ATOMIC).
+ * Starts observing the Region and takes its snapshot, once the read index is applied. Both happen at the same applied index, so every
+ * change is in either the snapshot or the deltas (R-SNAPSHOT-ATOMIC).
  */
 export function onCaptureReady(c: CdcState, peer: Peer, then: Capture, ctx: ActorContext): void {
   const { id: region, startKey } = peer.region;
@@ -127,7 +127,7 @@ export function onCaptureFailed(c: CdcState, then: Capture, error: RegionError, 
   releaseThread(c, then.downstream, ctx);
 }
 
-/** What of the Region the subscriber asked for. */
+/** Returns the part of the Region's range that the subscriber requested. */
 function intersection(region: KeyRange, wanted: KeyRange): KeyRange {
   const startKey = wanted.startKey > region.startKey ? wanted.startKey : region.startKey;
   const shorter = wanted.endKey !== '' && (region.endKey === '' || wanted.endKey < region.endKey);

@@ -18,20 +18,20 @@ import type { Lock } from '../txn-records.ts';
 import type { CdcRules } from './rules.ts';
 import { committedRow, oldValueTs, prewriteRow, valueBefore } from './txn-rows.ts';
 
-/** Whether a chunk ends after so many entries and bytes. */
+/** Returns true if a chunk is full with this many entries and bytes. */
 type IsFull = (entries: number, bytes: number) => boolean;
 
 export interface ScanChunk {
-  /** Where it is from: raw keys, or what transactions committed. */
+  /** The column family that the chunk was read from: `default` for raw keys, `write` for committed transactions. */
   readonly cf: 'default' | 'write';
   readonly rows: readonly CdcRow[];
   readonly txns: readonly CdcTxnRow[];
   readonly bytes: number;
-  /** Storage key to go on from, null at the end. */
+  /** The storage key at which the scan continues, or null at the end. */
   readonly next: string | null;
 }
 
-/** The next part of a scan. */
+/** Reads the next chunk of a scan. */
 export function readChunk({ cf, snapshot, range, position, downstream }: Scan, isFull: IsFull): ScanChunk {
   const { checkpointTs } = downstream;
   return cf === 'write'
@@ -40,8 +40,8 @@ export function readChunk({ cf, snapshot, range, position, downstream }: Scan, i
 }
 
 /**
- * The raw scanner (docs/protocols/change-data-capture.md#incremental-scan): the whole Region, and of each key only the newest version, if
- * it is newer than the checkpoint. Versions in between are skipped: a subscriber gets the present state, not the
+ * Reads a chunk of raw keys (docs/protocols/change-data-capture.md#incremental-scan). The scan covers the whole Region and returns each
+ * key's newest version, if that is newer than the checkpoint. Versions in between are skipped: a subscriber gets the current state, not the
  * history.
  */
 export function scanChunk(
@@ -57,11 +57,11 @@ export function scanChunk(
   let lastKey = '';
   let next: string | null = null;
   snapshot.scan(position, range.endKey, (storageKey, storageValue) => {
-    // Long values of transactions are no raw keys.
+    // Stop at table keys: these entries are long values of transactions, not raw keys.
     if (isTableKey(storageKey)) return false;
     const key = stripTs(storageKey);
     const newest = key !== lastKey;
-    // Only between keys: the newest version of a key must be the first one seen.
+    // A chunk ends only between keys, because the first version seen of a key must be its newest.
     if (newest && isFull(entries, bytes)) {
       next = storageKey;
       return false;
@@ -81,7 +81,7 @@ export function scanChunk(
   return { cf: 'default', rows, txns: [], bytes, next };
 }
 
-/** Whether transactions ever wrote to the scanned range. */
+/** True if the scanned range has any write record of a transaction. */
 export function hasCommits({
   snapshot,
   range,
@@ -97,7 +97,7 @@ export function hasCommits({
   return found;
 }
 
-/** The locks of a Region as the snapshot has them: transactions that had begun to commit before it was observed. */
+/** Returns a Region's locks in the snapshot, and their PREWRITE rows. These transactions began to commit before observation started. */
 export function scanLocks(
   snapshot: KvSnapshot,
   range: KeyRange,
@@ -120,7 +120,7 @@ export function scanLocks(
   return { locks, rows };
 }
 
-/** Every version that transactions committed after the checkpoint (TiKV, DeltaScanner). */
+/** Reads a chunk of the versions that transactions committed after the checkpoint (TiKV, DeltaScanner). */
 export function scanCommits(
   snapshot: KvSnapshot,
   range: KeyRange,
@@ -143,7 +143,8 @@ export function scanCommits(
     const row = committedRow(snapshot, storageKey, record);
     if (row === null) return true;
     txns.push(row);
-    // A long value is read from the default column family, and TiKV charges all that a scan reads (tikv: components/cdc/src/initializer.rs).
+    // A long value is read from the default column family, and TiKV counts all bytes read against the scan's speed limit (tikv:
+    // components/cdc/src/initializer.rs).
     if (decodeWrite(record).shortValue === null) bytes += simulatedSizeOf(row.value);
     return true;
   });

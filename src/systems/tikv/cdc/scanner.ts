@@ -11,12 +11,12 @@ import { wantedBy, sendLocks } from './txn-event-feed.ts';
 import { SCAN_LANE } from './tasks.ts';
 import type { ScanWork } from './tasks.ts';
 
-/** How soon a scan looks again whether its subscriber has taken in what it was sent. */
+/** The delay before a scan checks again whether its subscriber's channel has room. */
 const NO_ROOM_RETRY_US = 5_000;
 
 /**
- * Subscriptions wait for one of a few threads, and only then is the Region observed and its snapshot taken: few snapshots are held
- * at a time, and none for long (tikv: components/cdc/src/initializer.rs).
+ * Starts queued scans while threads are free. A Region is observed and its snapshot taken only once the scan has a thread, so few snapshots
+ * are held at a time, and none for long (tikv: components/cdc/src/initializer.rs).
  */
 export function startScans(c: CdcState, ctx: ActorContext): void {
   const { scanConcurrency } = c.s.options.config.cdc;
@@ -24,7 +24,8 @@ export function startScans(c: CdcState, ctx: ActorContext): void {
     const { region, downstream, version } = c.scanQueue.shift() as Turn;
     const peer = c.s.peers.get(region);
     const delegate = c.delegates.get(region);
-    // A peer that has stepped down would never answer, and so keep the thread. Its subscriptions are about to end.
+    // A peer that has stepped down would never complete the read index, and so never release the thread. Its subscriptions are about to
+    // end.
     if (peer?.isLeader !== true || delegate === undefined || delegate.find(downstream) === null) continue;
     let thread = 0;
     while (c.scanThreads.has(thread)) thread++;
@@ -33,7 +34,7 @@ export function startScans(c: CdcState, ctx: ActorContext): void {
   }
 }
 
-/** Deltas behind this point of the FIFO are delivered; the scan sends what came before. */
+/** Starts a subscription's scan. Deltas queued after this task are delivered to the subscriber; the scan covers the earlier changes. */
 export function initialize(c: CdcState, region: RegionId, key: number, scan: Scan, ctx: ActorContext): void {
   const delegate = c.delegates.get(region);
   if (delegate === undefined || delegate.find(key) === null) {
@@ -45,7 +46,7 @@ export function initialize(c: CdcState, region: RegionId, key: number, scan: Sca
   work({ kind: 'scan', scan, chunk: null }, c.s.options.config.cdc.endpointTaskUs, ctx);
 }
 
-/** The subscription has ended or is scanned: the next one may begin. */
+/** Releases the scan thread of a subscription that has ended or finished its scan, and starts the next scan. */
 export function releaseThread(c: CdcState, downstream: number, ctx: ActorContext): void {
   const thread = threadOf(c, downstream);
   if (thread === null) return;
@@ -58,7 +59,7 @@ export function threadOf(c: CdcState, downstream: number): number | null {
   return null;
 }
 
-/** R-SNAPSHOT-ATOMIC off: what was applied since the snapshot was taken is neither scanned nor streamed. */
+/** Starts observing only now, without R-SNAPSHOT-ATOMIC. Changes applied since the snapshot are then neither scanned nor streamed. */
 function observeLate(c: CdcState, region: RegionId): void {
   const peer = c.s.peers.get(region);
   const delegate = c.delegates.get(region);
@@ -69,7 +70,7 @@ function work(next: ScanWork, costUs: number, ctx: ActorContext): void {
   ctx.enqueue(`${SCAN_LANE}/${next.scan.thread}`, next, costUs, workerTaskTagOfRegion(next.scan.region));
 }
 
-/** A piece is read, paid for, then sent: the scans of a store share one speed limit. */
+/** Runs one step of a scan: reads a chunk, or sends it after the delay that the store's shared scan speed limit imposes. */
 export function onScan(c: CdcState, { scan, chunk }: ScanWork, ctx: ActorContext): void {
   if (!isWanted(c, scan)) {
     ctx.sometimes('cdc.subscription-ended-during-scan', true, scan.region);
@@ -101,8 +102,8 @@ export function onScan(c: CdcState, { scan, chunk }: ScanWork, ctx: ActorContext
 function sendChunk(c: CdcState, scan: Scan, chunk: ScanChunk, ctx: ActorContext): void {
   const { downstream, region } = scan;
   const { requestId, stream } = downstream;
-  // Unlike what was applied, a scan can wait until its subscriber has taken in what it was sent. A chunk that is larger than the
-  // whole quota would wait for ever, so it goes when the channels are empty.
+  // Unlike applied changes, a scan can wait until its subscriber has consumed earlier messages. A chunk larger than the whole quota would
+  // wait for ever, so it is sent when the channels are empty.
   if (
     ctx.reaches('cdc.scan-channel', c.channels.waitingFor(stream), region) ||
     (c.channels.used > 0 && c.channels.isCongested(rowBytes(chunk.rows) + txnBytes(chunk.txns)))
@@ -111,7 +112,7 @@ function sendChunk(c: CdcState, scan: Scan, chunk: ScanChunk, ctx: ActorContext)
     return;
   }
   const rows = scan.rows + chunk.rows.length + chunk.txns.length;
-  // Where transactions never wrote, the raw part is all there is.
+  // If no transaction ever wrote to the range, the scan ends after the raw keys.
   const commits = chunk.next === null && chunk.cf === 'default' && hasCommits(scan);
   const done = chunk.next === null && !commits;
   const source = done ? 'end-of-scan' : 'scan';
@@ -130,7 +131,7 @@ function sendChunk(c: CdcState, scan: Scan, chunk: ScanChunk, ctx: ActorContext)
   releaseThread(c, scan.downstream.key, ctx);
 }
 
-/** Without R-NO-EVENT-AFTER-ERROR a scan does not notice that its subscription has ended (tikv#17248). */
+/** True if the scan should continue. Without R-NO-EVENT-AFTER-ERROR it continues after its subscription has ended (tikv#17248). */
 function isWanted(c: CdcState, scan: Scan): boolean {
   if (!c.rules.noEventAfterError) return true;
   const delegate = c.delegates.get(scan.region);

@@ -13,11 +13,11 @@ import type { Queued, Task } from './tasks.ts';
 export interface Turn {
   readonly region: RegionId;
   readonly downstream: number;
-  /** Of the Region, as the subscriber knows it. */
+  /** The Region's epoch version, as the subscriber knows it. */
   readonly version: number;
 }
 
-/** Everything the CDC side of a store holds, except its rounds. Behaviour is in functions that take it, one idea a file. */
+/** All of a store's CDC state except the resolved-ts rounds. The behaviour is in functions that take it, one topic per file. */
 export class CdcState {
   readonly s: Store;
   readonly rules: CdcRules;
@@ -25,15 +25,16 @@ export class CdcState {
   channels: Channels;
   nextObserveId = 1;
   nextKey = 1;
-  /** Tasks in the FIFO. */
+  /** The number of tasks in the FIFO. */
   queued = 0;
-  /** The Region of each waiting task that has one, oldest first: a fault may hold one Region's tasks while others pass. */
+  /** The Region of each queued task that has one, by task number, oldest first. A fault may delay one Region's tasks while others pass. */
   waiting = new Map<number, RegionId>();
   private nextTask = 1;
-  /** Who waits for a scan thread, oldest first, and which subscription has which thread. */
+  /** The subscriptions that wait for a scan thread, oldest first. */
   scanQueue: Turn[] = [];
+  /** By scan thread, the key of the subscription that uses it. */
   scanThreads = new Map<number, number>();
-  /** Until then (monotonic µs) the scans of the store have used up their common speed limit. */
+  /** The time (monotonic µs) until which the store's scans have used up their shared speed limit. */
   scanPaidUntilUs = 0;
 
   constructor(store: Store) {

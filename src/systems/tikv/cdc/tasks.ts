@@ -5,7 +5,7 @@ import type { Scan } from './delegate.ts';
 import type { ScanChunk } from './scan.ts';
 import type { Delta } from './txn-rows.ts';
 
-/** Tasks of the endpoint's FIFO: what was put in first is told first (R-FIFO-ENDPOINT). */
+/** A task of the endpoint's FIFO. Subscribers see the effects of tasks in queue order (R-FIFO-ENDPOINT). */
 export type Task =
   | { readonly kind: 'register'; readonly from: ProcessId; readonly message: CdcRegister }
   | {
@@ -30,25 +30,25 @@ export type Task =
     }
   | ({ readonly kind: 'min-ts' } & Resolved);
 
-/** A task with its place in the FIFO. */
+/** A task with its sequence number in the FIFO. */
 export interface Queued {
   readonly kind: 'task';
   readonly n: number;
   readonly task: Task;
 }
 
-/** Another store's question on its way through its worker. */
+/** A CheckLeader request from another store, queued for the check-leader worker. */
 export interface Question {
   readonly kind: 'check-leader';
   readonly from: ProcessId;
   readonly message: CheckLeader;
 }
 
-/** The next piece of an incremental scan, on its way through a scan thread. */
+/** The next step of an incremental scan, queued on a scan thread. */
 export interface ScanWork {
   readonly kind: 'scan';
   readonly scan: Scan;
-  /** Read and not sent yet; null when it is still to be read. */
+  /** The chunk that was read but not sent yet, or null if this step is to read one. */
   readonly chunk: ScanChunk | null;
 }
 
@@ -57,7 +57,7 @@ export const TASK_LANE = 'cdc';
 export const SCAN_LANE = 'scan';
 export const CHECK_LEADER_LANE = 'check-leader';
 
-/** Whose task it is; null for those of a connection or of many Regions. */
+/** Returns the Region of a task, or null if the task concerns a connection or many Regions. */
 export function regionOf(task: Task): RegionId | null {
   switch (task.kind) {
     case 'register':

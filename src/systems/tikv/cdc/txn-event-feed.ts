@@ -9,8 +9,8 @@ import { scanLocks } from './scan.ts';
 import type { CdcState } from './state.ts';
 
 /**
- * Locks that were there before anybody observed the Region: they hold its resolved ts down as later ones do, and their
- * values must be known where their commits will be seen (R-TXN-SCAN-LOCKS).
+ * Tracks and sends the locks that existed before the Region was observed. They hold back its resolved ts like later locks, and the
+ * subscriber needs their values to match the commits that follow (R-TXN-SCAN-LOCKS).
  */
 export function sendLocks(c: CdcState, scan: Scan, ctx: ActorContext): void {
   const delegate = c.delegates.get(scan.region);
@@ -23,7 +23,7 @@ export function sendLocks(c: CdcState, scan: Scan, ctx: ActorContext): void {
   if (c.rules.scanLocks && mine.length > 0) sendTxnRows(c, scan.downstream, scan.region, mine, 'scan', ctx);
 }
 
-/** What transactions changed, to everybody who subscribed. */
+/** Sends applied transaction rows to all subscribers of the Region. */
 export function broadcastTxns(
   c: CdcState,
   delegate: Delegate,
@@ -43,7 +43,7 @@ export function broadcastTxns(
   }
 }
 
-/** The rows in its range; in BDR mode, but for those that a changefeed wrote (tiflow#7630). */
+/** Returns the rows in the subscription's range. In BDR mode, omits those that a changefeed wrote (tiflow#7630). */
 export function wantedBy(
   rows: readonly CdcTxnRow[],
   { range, filterLoop }: Downstream,

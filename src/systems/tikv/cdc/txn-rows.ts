@@ -12,14 +12,14 @@ import type { CdcRules } from './rules.ts';
 
 type RowRules = Pick<CdcRules, 'onePc' | 'oldValue'>;
 
-/** An applied command as it waits for the endpoint. */
+/** An applied command that is queued for the endpoint. */
 export type Delta =
   | Exclude<ObservedCommand, { readonly type: 'txn' }>
   | { readonly type: 'txn'; readonly modifies: readonly Modify[]; readonly rows: readonly CdcTxnRow[] };
 
 /**
- * Values are read when the command is applied: by the time a slow endpoint gets to it, they may have been collected, or have left the
- * store with their Region. TiKV takes a snapshot for that (tikv: components/cdc/src/observer.rs).
+ * Converts an applied command to a delta. Values are read now, at apply: by the time a slow endpoint handles the delta, they may have been
+ * garbage-collected or removed with their Region. TiKV takes a snapshot for this (tikv: components/cdc/src/observer.rs).
  */
 export function deltaOf(engine: KvEngine, command: ObservedCommand, rules: RowRules): Delta {
   if (command.type !== 'txn') return command;
@@ -28,7 +28,9 @@ export function deltaOf(engine: KvEngine, command: ObservedCommand, rules: RowRu
   return { type: 'txn', modifies, rows };
 }
 
-/** No prewrite has brought the values, so each commit record becomes a COMMITTED row (tikv: components/cdc/src/delegate.rs). */
+/**
+ * Returns a COMMITTED row for each record of a one-phase commit, as no PREWRITE carried the values (tikv: components/cdc/src/delegate.rs).
+ */
 function rowsOfOnePc(engine: KvEngine, modifies: readonly Modify[], rules: RowRules): CdcTxnRow[] {
   if (!rules.onePc) return [];
   return modifies.flatMap(({ cf, key, value }) => {
@@ -40,7 +42,7 @@ function rowsOfOnePc(engine: KvEngine, modifies: readonly Modify[], rules: RowRu
 }
 
 /**
- * Turns what a transaction's command wrote into rows of the event feed (TiKV, Delegate::sink_put):
+ * Converts the writes of a transaction's command to rows of the event feed (TiKV, Delegate::sink_put):
  *
  *     lock   put ─▶ PREWRITE, with value and old value
  *     write  put ─▶ COMMIT, or ROLLBACK
@@ -61,7 +63,7 @@ function rowsOfModifies(engine: KvEngine, modifies: readonly Modify[], rules: Ro
   return rows;
 }
 
-/** A value that is not inlined was written by the same command, or by an earlier one of the same transaction. */
+/** Returns a lock's value. If it is not inlined, the same command or an earlier one of the same transaction wrote it to `default`. */
 function longValue(modifies: readonly Modify[], engine: KvEngine, key: string, lock: Lock): string | null {
   if (lock.type !== 'put' || lock.shortValue !== null) return lock.shortValue;
   const storedKey = versionKey(key, lock.startTs);
@@ -71,7 +73,10 @@ function longValue(modifies: readonly Modify[], engine: KvEngine, key: string, l
   );
 }
 
-/** Others may have committed between a pessimistic transaction's start and its lock, but nobody since (R-CDC-OLD-VALUE). */
+/**
+ * Returns the ts at which to read the old value. Others may commit between a pessimistic transaction's start and its lock, but not later
+ * (R-CDC-OLD-VALUE).
+ */
 export function oldValueTs({ startTs, forUpdateTs = startTs }: Lock, rules: RowRules): Ts {
   return rules.oldValue ? forUpdateTs : startTs;
 }
@@ -96,7 +101,7 @@ export function prewriteRow(key: string, lock: Lock, value: string | null, old: 
 function commitRow(storageKey: string, bytes: string): CdcTxnRow | null {
   const { encodedKey, ts } = splitVersion(storageKey);
   const write = decodeWrite(bytes);
-  // The record was told when it was written; what is new about it is only the mark.
+  // A rewritten record was already sent when it was first written. Only its overlapped-rollback mark is new.
   if (write.type === 'lock' || write.isRewritten === true) return null;
   const common = {
     key: decodeRawKey(encodedKey),
@@ -109,7 +114,7 @@ function commitRow(storageKey: string, bytes: string): CdcTxnRow | null {
   return { ...common, phase: 'commit', op: write.type, commitTs: ts };
 }
 
-/** The value that transactions had committed at or below `ts`; null where there was none. */
+/** Returns the key's committed value as of `ts`, or null if it had none. */
 export function valueBefore(snapshot: KvSnapshot, encodedKey: string, ts: Ts): string | null {
   let value: string | null = null;
   snapshot.scanCf('write', versionKey(encodedKey, ts), '', (storageKey, bytes) => {
@@ -122,7 +127,7 @@ export function valueBefore(snapshot: KvSnapshot, encodedKey: string, ts: Ts): s
   return value;
 }
 
-/** A version that an incremental scan found: complete in itself. Null for what changes nothing. */
+/** Returns the COMMITTED row for a write record found by an incremental scan, or null for a lock or rollback record. */
 export function committedRow(snapshot: KvSnapshot, storageKey: string, bytes: string): CdcTxnRow | null {
   return wholeRow(snapshot, storageKey, bytes, (key, ts) => valueBefore(snapshot, key, (ts - 1) as Ts));
 }

@@ -15,26 +15,26 @@ import { answerNever } from '../errors.ts';
 import { neverTaken } from './limits.ts';
 import type { RawService, Stamp } from './service.ts';
 
-/** An atomic command on its way. Replaced as it goes on. */
+/** An atomic command in progress. Immutable: each step replaces it. */
 interface Task {
   readonly from: ProcessId;
   readonly message: RawCas;
   readonly receivedUs: number;
-  /** Taken before the latch, without R-TS-IN-LATCH; else null. */
+  /** The timestamp taken before the latch, which happens only without R-TS-IN-LATCH. Null otherwise. */
   readonly early: Stamp | null;
   readonly previous: string | null;
   readonly dataTs: Ts;
-  /** How often it has waited for timestamps while holding its latch. */
+  /** The number of times that the command has waited for timestamps while holding its latch. */
   readonly attempts?: number;
 }
 
-/** A thread of the scheduler pool takes an atomic command. */
+/** Fires when a thread of the scheduler pool picks up an atomic command. */
 export interface ScheduledTimer {
   readonly kind: 'raw.scheduled';
   readonly task: number;
 }
 
-/** What atomic commands of a store hold: gone after a crash. */
+/** The latches and tasks of a store's atomic commands. Lost in a crash. */
 export class AtomicState {
   latches = new Latches();
   tasks = new Map<number, Task>();
@@ -50,13 +50,13 @@ export class AtomicState {
 }
 
 /**
- * Compare-and-swap (tikv: src/storage/txn/commands/compare_and_swap.rs). It goes through the transaction scheduler, whose
- * threads take commands independently of each other; the latch of the key orders them, and the timestamp is taken inside
+ * Compare-and-swap (tikv: src/storage/txn/commands/compare_and_swap.rs). Commands go through the transaction scheduler, whose
+ * threads take commands independently of each other. The key's latch orders them, and the timestamp is taken under it
  * (R-TS-IN-LATCH):
  *
  *     arrives ─▶ a thread takes it ─▶ latch ─▶ S1 lease or read index ─▶ reads, compares ─┬─ differs ─▶ answer
  *                                       ▲                                                 └─ equal ─▶ S2 … S5 … applied ─▶ answer
- *                                       └────────────── the next one, when the latch is let go ◀───────────────────────┘
+ *                                       └────────────── the next one, when the latch is released ◀─────────────────────┘
  */
 export class AtomicCommands {
   private readonly s: Store;
@@ -101,7 +101,7 @@ export class AtomicCommands {
     ctx.setTimer(exponential(ctx.rng('storage'), this.s.options.config.store.scheduleUs), timer);
   }
 
-  /** Timestamps came, or did not, for a request that found the cache used up. */
+  /** Retries or fails a request that found the timestamp cache empty, once the cache's renewal has ended. */
   onBatch(
     from: ProcessId,
     message: RawCas,
@@ -113,7 +113,7 @@ export class AtomicCommands {
     else this.refuse(from, message, { type: 'TsoBatchUsedUp', reason: error }, ctx);
   }
 
-  /** The same for a command that holds its latch. It compares again, since a plain write takes no latch. */
+  /** Like `onBatch`, for a command that holds its latch. The value is compared again, since a plain write takes no latch. */
   onLatchedBatch(id: number, attempts: number, error: BusyReason | null, ctx: ActorContext): void {
     this.state.tasks.set(id, { ...this.task(id), attempts });
     if (error === null) this.run(id, ctx);
@@ -124,7 +124,7 @@ export class AtomicCommands {
     if (this.state.latches.acquire(task, this.keysOf(task))) this.run(task, ctx);
   }
 
-  /** It owns its key. */
+  /** Runs a command that has acquired its key's latch. */
   private run(id: number, ctx: ActorContext): void {
     const { message } = this.task(id);
     const peer = this.raw.check(message, [message.key]);
@@ -168,7 +168,7 @@ export class AtomicCommands {
     this.fail(id, error, ctx);
   }
 
-  /** Its write was applied here at `ts`, or refused. */
+  /** Completes a command whose write was applied here at `ts`, or rejected. */
   onWriteDone(id: number, ts: Ts, error: RegionError | null, ctx: ActorContext): void {
     const task = this.state.tasks.get(id);
     if (task === undefined) return;
@@ -177,7 +177,7 @@ export class AtomicCommands {
       this.finish(id, true, ctx);
       return;
     }
-    // The raftstore has told the trace.
+    // The raftstore has already traced the rejection.
     answer(task.from, task.message, { succeeded: false, previous: null, ts: TS_ZERO, error }, ctx);
     this.release(id, ctx);
   }

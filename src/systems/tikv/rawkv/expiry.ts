@@ -1,14 +1,11 @@
 const MS_PER_S = 1_000;
 
-/**
- * A version is dead from `expireS` on, by the clock of the store that reads it: two stores may differ about it.
- * 0: it lives for ever.
- */
+/** True if a version has expired by the clock of the store that reads it, so two stores may disagree. An `expireS` of 0 never expires. */
 export function expired(expireS: number, wallMs: number): boolean {
   return expireS !== 0 && expireS <= Math.floor(wallMs / MS_PER_S);
 }
 
-/** When a value that is to live `ttlS` seconds ends, UNIX seconds; 0 for none. */
+/** Returns the expiry time in Unix seconds for a TTL of `ttlS` seconds, or 0 if there is no TTL. */
 export function expiryOf(ttlS: number | undefined, wallMs: number): number {
   return ttlS === undefined || ttlS === 0 ? 0 : Math.floor(wallMs / MS_PER_S) + ttlS;
 }

@@ -23,7 +23,7 @@ type ReadOfMany = RawBatchGet | RawScan;
 
 const ANSWER_BYTES = 32;
 
-/** Reads of several keys of one Region: all at one read index, or under one lease. */
+/** Serves batch gets and scans. Each reads all its keys in one Region at one read index, or under one lease. */
 export class ReadsOfMany {
   private readonly s: Store;
   private readonly raw: RawService;
@@ -50,7 +50,7 @@ export class ReadsOfMany {
     this.read(from, message, ctx);
   }
 
-  /** Without its flush a backup fails (tikv: components/backup/src/endpoint.rs). */
+  /** Continues a backup's scan after the timestamp flush, or fails it if the flush failed (tikv: components/backup/src/endpoint.rs). */
   onFlushed(from: ProcessId, message: RawScan, flushError: BusyReason | null, ctx: ActorContext): void {
     if (flushError === null) return this.read(from, message, ctx);
     const answer = { request: message.request, call: message.call, rows: [], error: null, flushError };
@@ -92,7 +92,7 @@ export class ReadsOfMany {
     ctx.send(from, { kind, bytes: ANSWER_BYTES, ...{ request, call, ...nothing, error } });
   }
 
-  /** Backwards the oldest version of a key comes first; the newest decides all the same. */
+  /** Returns the live rows of a range. Each key's newest version counts, although a reverse scan visits the oldest first. */
   private scan(peer: Peer, message: RawScan, ctx: ActorContext): ScannedRow[] {
     const { limit, reverse, keyOnly } = message;
     const range = overlap(message, peer.region);
@@ -135,12 +135,12 @@ function keysOf(message: ReadOfMany): readonly string[] {
   return message.kind === 'raw.batch-get' ? message.keys : [];
 }
 
-/** `wanted.endKey` is never '': raw keys have an end. */
+/** Returns the part of the scan's range inside the Region. `wanted.endKey` is never '', because the raw key space is bounded. */
 function overlap(wanted: RawScan, region: { readonly startKey: string; readonly endKey: string }) {
   const startKey = wanted.startKey > region.startKey ? wanted.startKey : region.startKey;
   const endKey = region.endKey !== '' && region.endKey < wanted.endKey ? region.endKey : wanted.endKey;
   return { startKey, endKey };
 }
 
-/** What an absent key reads as. */
+/** The result of reading a key that has no version. */
 export const NOT_FOUND: RawFound = { value: null, ts: TS_ZERO };

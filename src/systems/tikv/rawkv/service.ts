@@ -24,13 +24,13 @@ import { sampleRead } from '../raftstore/load-split.ts';
 import type { Store } from '../raftstore/state.ts';
 
 /**
- * The worker of the storage layer: a stamped write goes through it before the raftstore may propose it, as one of the
- * real scheduler pool's threads takes it. Stalled, it holds writes that have their timestamps already.
+ * The lane of the storage layer's worker, which stands for TiKV's scheduler pool. A timestamped write passes through it before the
+ * raftstore proposes it, so stalling the lane holds writes that already have their timestamps.
  */
 export const STORAGE_LANE = 'storage';
 
 /**
- * The storage layer of RawKV, API V2. A put is (docs/protocols/raw-writes.md#steps-of-a-raw-write):
+ * The storage layer of RawKV, API V2. The steps of a put (docs/protocols/raw-writes.md#steps-of-a-raw-write):
  *
  *     S1 snapshot: leadership by lease or read index, sync bit, term ─▶ S2 guard ts ─▶ S3 lock the key
  *     ─▶ S4 a second, later ts for the data ─▶ storage lane ─▶ S5 propose (raftstore) … apply ─▶ observe ─▶ answer ─▶ unlock
@@ -72,7 +72,7 @@ export class RawService {
     else readIndex(this.s, peer, { type: 'write', from, message }, ctx);
   }
 
-  /** Timestamps came, or did not, for a write that found the cache used up. */
+  /** Retries or fails a write that found the timestamp cache empty, once the cache's renewal has ended. */
   onBatch(
     from: ProcessId,
     message: ReceivedWrite,
@@ -94,7 +94,7 @@ export class RawService {
     else this.refuseWrite(from, message, checked, ctx);
   }
 
-  /** S1 is done: S1's sync bit, then S2 … S4. */
+  /** Continues a write after the leadership check: checks the sync bit (S1), takes the timestamps (S2 to S4), and queues the write. */
   private stamp(
     peer: Peer,
     from: ProcessId,
@@ -123,7 +123,10 @@ export class RawService {
     this.queue(peer, { from, request, call, receivedUs, pairs }, stamp, 0, ctx);
   }
 
-  /** S2 … S4. Generation `hlc` and a lock-free store leave it to the raftstore. Null: the cache is used up. */
+  /**
+   * Takes a write's timestamps and memory lock (S2 to S4), or returns null if the cache is empty. In generation `hlc` and in a lock-free
+   * store, takes nothing: the raftstore assigns the timestamp.
+   */
   takeStamp(peer: Peer, request: number, key: string, ctx: ActorContext): Stamp | null {
     const { s } = this;
     if (s.stampsAtPropose) return UNSTAMPED;
@@ -137,7 +140,7 @@ export class RawService {
     return { dataTs, lateGuardTs: early ? TS_ZERO : guardTs };
   }
 
-  /** On to the storage layer's worker; `atomic` is the command that waits for it, 0 for a plain write. */
+  /** Queues a write for the storage layer's worker. `atomic` is the id of the atomic command that waits for it, or 0 for a plain write. */
   queue(
     peer: Peer,
     message: QueuedWrite,
@@ -178,7 +181,7 @@ export class RawService {
     ctx.enqueue(STORAGE_LANE, work, this.costUs(), peer.tag);
   }
 
-  /** What a write costs a worker of the storage layer: one timestamp and no memory lock where the raftstore stamps. */
+  /** Returns the worker's time for one write. If the raftstore assigns timestamps, that covers one timestamp and no memory lock. */
   private costUs(): number {
     const { storageUs, stampUs, guardUs } = this.s.options.config.store;
     return storageUs + (this.s.stampsAtPropose ? stampUs : 2 * stampUs + guardUs);
@@ -189,7 +192,7 @@ export class RawService {
     ctx.trace({ kind: 'raw.locked', store: this.s.storeId, region, request, ts });
   }
 
-  /** A worker of the storage layer is done with a write: on to the raftstore. */
+  /** Passes a write that the storage layer's worker has finished to the raftstore. */
   onStorageWork(work: StorageWork, ctx: ActorContext): void {
     const { request, command } = work.write;
     if (work.lateGuardTs !== TS_ZERO && command.type === 'write') {
@@ -239,7 +242,7 @@ export class RawService {
       return;
     }
     if (then.type === 'write') {
-      // The Region may have been split meanwhile: stamped under its new version, the write would land outside of it.
+      // The Region may have split meanwhile. Under its new version, the write could land outside its range.
       const { region, epoch, pairs } = then.message;
       const checked = this.checkRequest(region, epoch, pairs[0]?.key ?? '', pairs);
       if (checked instanceof Peer) this.stamp(checked, then.from, then.message, 0, ctx);
@@ -256,7 +259,7 @@ export class RawService {
     answerGet(then.caller, this.read(peer, then.key, ctx), null, ctx);
   }
 
-  /** The newest version decides: a tombstone, or one that has expired, is not found. */
+  /** Reads a key's newest version. A tombstone or an expired version has the value null. */
   read(peer: Peer, key: string, ctx: ActorContext): RawFound {
     const encoded = encodeRawKey(key);
     sampleRead(this.s, peer, encoded, ctx);
@@ -280,15 +283,15 @@ export class RawService {
     else this.refuseWrite(then.from, then.message, error, ctx);
   }
 
-  /** What a read of the key would give now. */
+  /** Returns the key's current value, or null if it is absent or has expired. */
   liveValue(key: string, ctx: ActorContext): string | null {
     const found = this.s.engine.newest(encodeRawKey(key));
     return found === null ? null : this.unexpired(key, found, ctx);
   }
 
-  /* ---- what every request is checked for ---------------------------------------------------------------------- */
+  /* ---- checks common to all requests --- ---------------------------------------------------------------------- */
 
-  /** The peer that may serve a request for these keys, or why none may. */
+  /** Returns the peer that may serve a request for these keys, or the Region error. */
   check(
     message: { readonly region: RegionId; readonly epoch: RegionEpoch },
     keys: readonly string[],
@@ -297,7 +300,7 @@ export class RawService {
     return this.checkRequest(message.region, message.epoch, keys[0] ?? '', pairs);
   }
 
-  /** Order as in the real service: Region here, leader, epoch, key inside. */
+  /** Returns the serving peer or the Region error. Checks in TiKV's order: the Region exists here, leadership, epoch, key range. */
   private checkRequest(
     region: number,
     epoch: RegionEpoch,
@@ -306,10 +309,10 @@ export class RawService {
   ): Peer | RegionError {
     const peer = this.s.peers.get(region);
     if (peer === undefined || !peer.initialized) return { type: 'RegionNotFound', region };
-    // Without the gate a write is stamped before the store has confirmed that it leads (tikv#13326).
+    // Without R-SYNC-GATE, a write gets its timestamp before the store has confirmed its leadership (tikv#13326).
     if (!peer.isLeader && (pairs === null || this.s.rules.syncGate)) return notLeader(peer);
     if (peer.region.epoch.version !== epoch.version) return epochNotMatch(peer);
-    // Writes too begin with a read: which term is it?
+    // Writes are rejected here too, because they begin with a read that determines the term.
     if (peer.mergeState !== null) return { type: 'ReadIndexNotReady' };
     const keys = pairs ?? [{ key }];
     const inside = keys.every((pair) => rangeContains(peer.region, encodeRawKey(pair.key)));
@@ -318,13 +321,13 @@ export class RawService {
   }
 }
 
-/** What a write has before it is proposed. */
+/** The timestamps that a write takes before it is proposed. */
 export interface Stamp {
   readonly dataTs: Ts;
   readonly lateGuardTs: Ts;
 }
 
-/** What the storage layer's worker needs of a write, whatever asked for it. */
+/** The fields that the storage layer's worker needs of a plain or atomic write. */
 interface QueuedWrite {
   readonly from: ProcessId;
   readonly request: number;

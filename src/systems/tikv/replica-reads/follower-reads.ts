@@ -18,8 +18,8 @@ import { conflicts } from '../txn/reads.ts';
 import type { TxnReads } from '../txn/reads.ts';
 
 /**
- * What rides in the context of a follower's MsgReadIndex and of its answer (tikv: components/raftstore/src/store/read_queue.rs,
- * ReadIndexContext). The lock check takes `request` out, and may put `locked` in.
+ * The context of a follower's MsgReadIndex and of its response (tikv: components/raftstore/src/store/read_queue.rs, ReadIndexContext). The
+ * lock check removes `request`, and may add `locked`.
  */
 interface ReadContext {
   readonly id: number;
@@ -36,14 +36,14 @@ export interface ReadIndexTraffic {
 }
 
 /**
- * Reads on followers and learners. Each needs an answer of its own, since the leader checks its key and timestamp:
+ * Reads on followers and learners. Each read needs its own read index request, since the leader checks its key and timestamp:
  *
- *     follower ──MsgReadIndex (ts, key)──▶ leader: max ts raised, memory lock looked for, lease or quorum
+ *     follower ──MsgReadIndex (ts, key)──▶ leader: max ts raised, memory locks checked, lease or quorum
  *        │   ◀──commit index, any lock────────┘
  *        └─ applied up to there ─▶ read, as a leader would
  */
 export class FollowerReads {
-  /** By reader and store. Like the rest of the bill, it outlives a crash. */
+  /** The read index traffic by reader and store. Like all billed traffic, it is kept across crashes. */
   readonly traffic: Map<string, ReadIndexTraffic>;
 
   constructor(
@@ -70,10 +70,10 @@ export class FollowerReads {
     this.s.touch(peer, ctx);
   }
 
-  /** The question or its answer may be lost, so a read asks again after an election timeout. */
+  /** Retries a read index request after an election timeout or a role change, since the request or its response may be lost. */
   onTick(peer: Peer, ctx: ActorContext): void {
     const { electionTicks, tickUs } = this.s.options.config.raft;
-    // A snapshot may have brought the index that a read waits for.
+    // A snapshot may have advanced the applied index to one that a read waits for.
     serveReads(this.s, peer, ctx);
     for (const read of peer.reads) {
       const get = getOf(read);
@@ -86,12 +86,15 @@ export class FollowerReads {
     }
   }
 
-  /** tikv: src/server/raftkv/mod.rs, ReplicaReadLockChecker; components/raftstore/src/store/peer.rs, step. */
+  /**
+   * Handles a follower's MsgReadIndex: checks for locks, and replies at once if the lease holds. Returns the message for Raft, or null
+   * (tikv: src/server/raftkv/mod.rs, ReplicaReadLockChecker; components/raftstore/src/store/peer.rs, step).
+   */
   onAsked(peer: Peer, message: RaftMessage, ctx: ActorContext): RaftMessage | null {
     const { s } = this;
     const isLeader = peer.raft.role === 'leader';
     ctx.sometimes('read.index-asked-of-former-leader', !isLeader, peer.region.id);
-    // Raft passes it on to the leader, whose locks are the ones that count.
+    // Raft forwards the request to the leader, whose locks are the ones that count.
     if (!isLeader && this.holds('R-REPLICA-LOCKS-AT-LEADER')) return message;
     const context = JSON.stringify(this.checked(JSON.parse(message.context) as ReadContext));
     if (!isLeader || !leaseHolds(peer, ctx) || message.from === peer.id) return { ...message, context };
@@ -107,7 +110,7 @@ export class FollowerReads {
     const { id, reader, locked } = JSON.parse(message.context) as ReadContext;
     const context = JSON.stringify({ id, reader } satisfies ReadContext);
     this.count(reader, from);
-    // The index is committed, and of the leader's term. Otherwise the follower would hear that only with the next heartbeat.
+    // The index is committed and of the leader's term, so commit it now. Otherwise the follower would wait for the next heartbeat.
     if (raft.role === 'follower' && term === raft.term && index > raft.committed)
       raft.appendCommitted(index, term, [], index);
     if (locked === undefined) {
@@ -123,7 +126,10 @@ export class FollowerReads {
     return null;
   }
 
-  /** First the promise that nothing will commit at or below the ts unseen, then the look. The reader's bypassed locks are not known here. */
+  /**
+   * Raises the max ts to the read's ts, so that no later async commit falls at or below it, and then checks for a memory lock. The locks
+   * that the reader may bypass are not known here.
+   */
   private checked({ request, ...rest }: ReadContext): ReadContext {
     if (request === undefined) return rest;
     const { locks } = this.s;
@@ -148,7 +154,7 @@ function followsLeader({ raft }: Peer): boolean {
   return raft.role === 'follower' && raft.lead !== 0;
 }
 
-/** Null for a leader's own read index, whose context is a plain number. */
+/** Returns the request behind a follower read. Returns null for a leader's own read index, whose context is a plain number. */
 function getOf({ context, then }: PendingRead): { readonly from: ProcessId; readonly message: KvGet } | null {
   if (!context.startsWith('{') || then.type !== 'txn-read' || then.message.kind !== 'kv.get') return null;
   return { from: then.from, message: then.message };

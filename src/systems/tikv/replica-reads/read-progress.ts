@@ -7,18 +7,18 @@ import type { SafePair } from '../msg.ts';
 import type { Peer } from '../raftstore/peer.ts';
 import type { Store } from '../raftstore/state.ts';
 
-/** Frozen. */
+/** The safe-ts state of one replica. Immutable. */
 interface Progress {
   readonly peer: PeerId;
   /** The pair that gave the replica its safe ts. */
   readonly safe: SafePair | null;
-  /** Pairs whose index it has not applied, ascending by ts. */
+  /** The pairs whose index the replica has not applied yet, in ascending order of ts. */
   readonly waiting: readonly SafePair[];
 }
 
 /**
  * The safe ts of each replica of a store (tikv: components/raftstore/src/store/util.rs, RegionReadProgress). It is kept in memory, so a
- * replica has none after a restart, and neither has the new half of a split.
+ * replica has none after a restart, and neither has a Region that a split has just created.
  *
  *     pair ──index applied?──yes──▶ safe ts          merge: the lower of the two
  *                 └─ no ─▶ waits ─────▲              snapshot: none, until the next pair
@@ -41,12 +41,15 @@ export class ReadProgress {
     return this.pairOf(peer)?.ts ?? TS_ZERO;
   }
 
-  /** The index that the replica must apply for its next safe ts; null if it waits for none. */
+  /** Returns the index that the replica must apply for its next safe ts, or null if it waits for none. */
   awaitedIndex(peer: Peer): number | null {
     return this.of(peer).waiting[0]?.index ?? null;
   }
 
-  /** Of the replicas that have a safe ts; TS_ZERO if none has (tikv: components/raftstore/src/store/util.rs, get_min_resolved_ts). */
+  /**
+   * Returns the lowest safe ts among the replicas that have one, or TS_ZERO (tikv: components/raftstore/src/store/util.rs,
+   * get_min_resolved_ts).
+   */
   lowest(): Ts {
     let lowest = TS_ZERO;
     for (const peer of this.s.peers.values()) {
@@ -61,7 +64,7 @@ export class ReadProgress {
     if (!peer.initialized || pair.ts <= ((progress.waiting.at(-1) ?? progress.safe)?.ts ?? TS_ZERO)) return;
     const { id } = peer.region;
     let waiting = progress.waiting.filter(({ index }) => index < pair.index);
-    // Every other one is dropped, so a replica that is far behind still finds pairs on its way.
+    // Drop every second pair, so that a replica that is far behind still advances its safe ts while it catches up.
     if (ctx.reaches('read.waiting-pairs', waiting.length, id))
       waiting = waiting.filter((_, i) => i % 2 === 1);
     ctx.sometimes('read.safe-ts-waits-for-apply', pair.index > peer.appliedIndex, id);
@@ -69,7 +72,10 @@ export class ReadProgress {
     this.advance(peer, ctx);
   }
 
-  /** Takes the newest pair whose index is applied. One from before a split or merge speaks of another range. */
+  /**
+   * Advances the safe ts to the newest pair whose index is applied. Ignores pairs from before a split or merge, as they cover another
+   * range.
+   */
   advance(peer: Peer, ctx: ActorContext): void {
     const progress = this.of(peer);
     const isDue = ({ index }: SafePair) =>

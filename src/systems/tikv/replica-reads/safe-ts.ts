@@ -21,7 +21,7 @@ import { decodeRawKey } from '../../../model/key.ts';
 import type { ResolvedTsHoldReason } from '../../../model/words/held.ts';
 import { ruleFlags } from '../../../model/rule-flags.ts';
 
-/** The locks of a Region, as its leader has followed them since its scan at this term and version. */
+/** A Region's locks, tracked by its leader since it scanned them at this term and version. */
 interface Tracked {
   readonly term: number;
   readonly version: number;
@@ -33,7 +33,7 @@ interface TsoTimeout {
   readonly id: number;
 }
 
-/** A round that a reader asks for begins no sooner than this after the one before (DEFAULT_CHECK_LEADER_TIMEOUT_DURATION). */
+/** The minimum time between a round and the next one that a reader requests (DEFAULT_CHECK_LEADER_TIMEOUT_DURATION). */
 const ROUNDS_APART_US = 5 * US_PER_S;
 
 /**
@@ -45,9 +45,9 @@ const ROUNDS_APART_US = 5 * US_PER_S;
 export class SafeTsResolver {
   private readonly rounds: Rounds;
   private readonly tracked = new Map<RegionId, Tracked>();
-  /** The call to PD that is under way; 0: none. Its id is negative, apart from those of the store's cache. */
+  /** The id of the call to PD in flight, or 0. The ids are negative, to distinguish them from those of the store's timestamp cache. */
   private asking: number;
-  /** The next round has been brought forward. */
+  /** True if the next round has been brought forward. */
   private isHurried: boolean;
 
   constructor(
@@ -67,7 +67,7 @@ export class SafeTsResolver {
     this.rounds.arm(this.s.options.config.reads.advanceTsIntervalUs, ctx);
   }
 
-  /** A leader scans its locks once it has applied an entry of its own term, and again after a split or merge. */
+  /** Tracks the locks in a leader's applied commands. Scans the existing locks first, once per term and after each split or merge. */
   onCommands(peer: Peer, commands: readonly ObservedCommand[], ctx: ActorContext): void {
     if (!peer.isLeader || peer.appliedTerm !== peer.raft.term) return;
     const locks = this.locksOf(peer) ?? this.scan(peer, ctx);
@@ -75,7 +75,7 @@ export class SafeTsResolver {
       if (command.type === 'txn') trackLocks(command.modifies, locks, ctx.monotonicUs());
   }
 
-  /** A reader is well beyond a leader's safe ts. */
+  /** Brings the next round forward, because a stale read was well above a leader's safe ts. */
   hurry(ctx: ActorContext): void {
     if (this.isHurried || this.s.options.config.reads.advanceTsIntervalUs <= ROUNDS_APART_US) return;
     ctx.sometimes('read.round-brought-forward');
@@ -92,7 +92,7 @@ export class SafeTsResolver {
     } else this.publish(this.rounds.onTimeout(timer, ctx), ctx);
   }
 
-  /** False when the answer is for the store's cache. */
+  /** Starts a round with PD's timestamp. Returns false if the response is for the store's timestamp cache instead. */
   onTso({ id, last, error }: TsoResponse, ctx: ActorContext): boolean {
     if (id >= 0) return false;
     if (id === this.asking) this.begin(error === null ? last : null, ctx);
@@ -107,7 +107,7 @@ export class SafeTsResolver {
     this.publish(this.rounds.onDisconnected(process, ctx), ctx);
   }
 
-  /** What kept the newest round from advancing a Region that this store leads. */
+  /** Returns the reason why the latest round did not advance the safe ts of a Region that this store leads, or null. */
   blame(peer: Peer, nowUs: number): ResolvedTsHoldReason | null {
     const { withoutTs, unconfirmed, heldBy: guard, candidate } = this.rounds.last;
     const locks = this.locksOf(peer);
@@ -157,7 +157,7 @@ export class SafeTsResolver {
     }
   }
 
-  /** Null unless this peer leads, and has scanned its present range in its present term. */
+  /** Returns the peer's lock tracker, or null unless the peer is the leader and has scanned its current range in its current term. */
   private locksOf(peer: Peer | undefined): LockTracker | null {
     if (peer?.isLeader !== true) return null;
     const known = this.tracked.get(peer.region.id);

@@ -21,7 +21,7 @@ import type { ResolvedTsHoldReason } from '../../../model/words/held.ts';
 
 const REPORT: Timer = { kind: 'safe-ts.report' };
 
-/** A stale read that is further beyond a leader's safe ts brings the next round forward. */
+/** A stale read that exceeds a leader's safe ts by more than this brings the next round forward. */
 const HURRY_MS = 200;
 
 /** The part of a store that serves readers on any replica. */
@@ -30,7 +30,7 @@ export class ReplicaReads implements ReplicaObserver {
   private readonly progress: ReadProgress;
   private readonly resolver: SafeTsResolver;
 
-  /** `former` is the one that this is a copy of, or the one before a crash. */
+  /** `former` is the instance to copy, or the one from before a crash. */
   constructor(
     private readonly s: Store,
     private readonly reads: TxnReads,
@@ -47,7 +47,7 @@ export class ReplicaReads implements ReplicaObserver {
     this.armReport(ctx);
   }
 
-  /** False when the message is for the rest of the store. */
+  /** Handles a message for replica reads. Returns false if the rest of the store must handle it. */
   receive(from: ProcessId, message: Message, ctx: ActorContext): boolean {
     const m = message as KvGet | TsoResponse | CheckLeaderResponse;
     switch (m.kind) {
@@ -96,7 +96,7 @@ export class ReplicaReads implements ReplicaObserver {
     return this.resolver.waits(region, nowUs);
   }
 
-  /** Each replica's safe ts, and what this store knows to be in the way of the next. */
+  /** Returns each replica's safe ts, and what holds it back as far as this store knows. */
   status(nowUs: number): {
     readonly region: Region;
     readonly isLeader: boolean;
@@ -115,7 +115,7 @@ export class ReplicaReads implements ReplicaObserver {
       });
   }
 
-  /* ---- what the raftstore says ---------------------------------------------------------------------- */
+  /* ---- callbacks from the raftstore ----------------------------------------------------------------- */
 
   onReadIndex(peer: Peer, message: RaftMessage, from: StoreId, ctx: ActorContext): RaftMessage | null {
     return message.type === 'MsgReadIndex'
@@ -150,7 +150,10 @@ export class ReplicaReads implements ReplicaObserver {
 
   /* ---- reads ---------------------------------------------------------------------------------------- */
 
-  /** It wakes no Region. Above the safe ts a leader with a lease reads as usual (tikv: components/raftstore/src/store/worker/read.rs). */
+  /**
+   * Serves or rejects a stale read, without waking the Region. Above the safe ts, returns false on a leader with a lease, which then serves
+   * it as an ordinary read (tikv: components/raftstore/src/store/worker/read.rs).
+   */
   private onStaleRead(from: ProcessId, message: KvGet, ctx: ActorContext): boolean {
     const peer = checkRequest(this.s, message, [message.key], false);
     if ('type' in peer) {
@@ -169,7 +172,7 @@ export class ReplicaReads implements ReplicaObserver {
     return true;
   }
 
-  /** A leader reads as it always does. */
+  /** Starts a follower read. Returns false on a leader, which serves it as an ordinary read. */
   private onReplicaRead(from: ProcessId, message: KvGet, ctx: ActorContext): boolean {
     const checked = checkRequest(this.s, message, [message.key], false);
     if ('type' in checked) this.reads.refuse(from, message, checked, null, ctx);

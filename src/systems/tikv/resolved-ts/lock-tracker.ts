@@ -4,9 +4,9 @@ import type { Modify } from '../txn-changes.ts';
 import { changesKey, decodeLock } from '../txn-records.ts';
 import type { Lock } from '../txn-records.ts';
 
-/** A transaction's lock that holds a Region's resolved ts down. */
+/** A transaction's lock that holds back a Region's resolved ts. */
 export interface TrackedLock {
-  /** Encoded. */
+  /** The encoded key. */
   readonly key: string;
   readonly startTs: Ts;
   readonly sinceUs: number;
@@ -17,16 +17,16 @@ export interface TrackedLock {
  * resolved ts stays below the smallest one.
  *
  *     pending ──the incremental scan has read the lock family──▶ prepared
- *        │ changes are noted                                        │ changes take effect
- *        └──────────────── noted changes, in order ────────────────▶┘
+ *        │ changes are buffered                                     │ changes take effect
+ *        └───────────── buffered changes, in order ────────────────▶┘
  */
 export class LockTracker {
   private locks = new Map<string, TrackedLock>();
-  /** While pending: what happened after the snapshot; null for the end of a lock. */
+  /** The changes since the snapshot, buffered until the tracker is prepared. A null `lock` means that the lock was released. */
   private noted: { readonly key: string; readonly lock: TrackedLock | null }[] = [];
   private ready = false;
 
-  /** Until then nothing is known about locks that were there before the Region was observed. */
+  /** True once the tracker knows the locks that existed before the Region was observed. */
   get prepared(): boolean {
     return this.ready;
   }
@@ -53,7 +53,7 @@ export class LockTracker {
     this.note(key, null);
   }
 
-  /** The lock with the smallest start ts, null without locks. O(locks). */
+  /** Returns the lock with the smallest start ts, or null. Takes O(locks) time. */
   oldest(): TrackedLock | null {
     let oldest: TrackedLock | null = null;
     for (const lock of this.locks.values()) {
@@ -62,7 +62,7 @@ export class LockTracker {
     return oldest;
   }
 
-  /** Resolved ts may not pass this. */
+  /** Returns the bound that the locks put on the resolved ts, or TS_MAX without locks. */
   minTs(): Ts {
     return this.oldest()?.startTs ?? TS_MAX;
   }

@@ -13,13 +13,13 @@ import { unappliedWrites } from '../raftstore/propose.ts';
 import { notePromised } from '../raftstore/region-max-ts.ts';
 import type { Store } from '../raftstore/state.ts';
 
-/** The rules that a round keeps. */
+/** The rule switches of a resolved-ts round. */
 export interface RoundRules {
   readonly checkLeader: boolean;
   readonly checkEpoch: boolean;
   readonly earlyQuorum: boolean;
   readonly globalMinLock: boolean;
-  /** It leaves out a Region whose PrepareMerge is committed. */
+  /** True if the round skips a Region whose PrepareMerge is committed. */
   readonly rtsHonourDiscard: boolean;
 }
 
@@ -30,29 +30,29 @@ export interface Round extends Candidate {
   /** Regions still to be confirmed, with the stores that agreed so far. */
   readonly open: ReadonlyMap<RegionId, readonly StoreId[]>;
   readonly confirmed: readonly RegionId[];
-  /** Stores that were asked and have not answered. */
+  /** The stores that were sent CheckLeader and have not replied. */
   readonly silent: readonly StoreId[];
-  /** Those of them that still can: their connection has not broken. */
+  /** The stores in `silent` that can still reply, because their connection has not broken. */
   readonly awaited: readonly StoreId[];
 }
 
-/** How the last round ended, for the blame line. */
+/** The result of the last round, used to explain what holds back a resolved ts. */
 export interface RoundResult extends Candidate {
   readonly atUs: number;
   readonly unconfirmed: readonly RegionId[];
-  /** The store had no timestamp, so there was no candidate at all. */
+  /** True if the store had no timestamp, so that there was no candidate. */
   readonly withoutTs: boolean;
 }
 
-/** A timestamp that may become the resolved ts, and the guard that kept it down, null when the provider's was the smallest. */
+/** A timestamp that may become the resolved ts. `heldBy` is the guard that lowered it, or null if it is the store's own timestamp. */
 export interface Candidate {
   readonly candidate: Ts;
   readonly heldBy: KeyGuard | null;
-  /** Of a lock-free store: the oldest write in flight of each Region that has one. It holds back that Region alone. */
+  /** In a lock-free store: the oldest write in flight of each Region that has one. It holds back only its own Region. */
   readonly unapplied: readonly KeyGuard[];
 }
 
-/** `ts0`: the store's newest timestamp. */
+/** Returns the candidate for a resolved ts: `ts0`, the store's newest timestamp, or that of an older guard. */
 export function chooseCandidate(
   s: Store,
   ts0: Ts,
@@ -74,13 +74,13 @@ function oldestUnapplied(s: Store, region: RegionId): KeyGuard | readonly [] {
 }
 
 /**
- * Chooses the candidate, then asks the other stores whether this one still leads the Regions it wants to speak for.
+ * Chooses the candidate, then asks the other stores to confirm that this store still leads the given Regions.
  * The check comes after the choice: a later leader's timestamps are then above the candidate.
  *
  *     M2 ts from the cache or PD ─▶ M3 smallest guard ─▶ M4 CheckLeader to every store ─▶ M5 quorum ─▶ M6 into the FIFO
  *
- * With `checkLeader: beforeMinTs` M2 and M3 come after M5 instead: the answer of the quorum may then be older than the
- * timestamps that a new leader has given out meanwhile.
+ * With `checkLeader: beforeMinTs` M2 and M3 come after M5 instead: the quorum's confirmation may then be older than the
+ * timestamps that a new leader has assigned meanwhile.
  */
 export function startRound(
   s: Store,
@@ -104,7 +104,7 @@ export function startRound(
     const isAlone = !rules.checkLeader || hasQuorum(peer.region, (p) => p.storeId === s.storeId);
     if (isAlone) confirmed.push(region);
     else open.set(region, [s.storeId]);
-    // The safe ts rides on the question, so it also goes to those whose answer does not count.
+    // CheckLeader also carries the safe ts, so with one it is sent even to peers whose reply does not count.
     const safe = s.replicaReads?.safePairOf(peer);
     const { epoch } = peer.region;
     const info: LeaderInfo = { region, peer: peer.id, term: peer.raft.term, epoch, ...(safe && { safe }) };
@@ -129,7 +129,7 @@ export function startRound(
   return { id, startedUs: ctx.monotonicUs(), ...chosen, open, confirmed, silent: asked, awaited: asked };
 }
 
-/** Another store agreed for these Regions. */
+/** Returns the round after another store has confirmed the leadership of these Regions. */
 export function acknowledge(s: Store, round: Round, store: StoreId, regions: readonly RegionId[]): Round {
   const open = new Map(round.open);
   const confirmed = round.confirmed.slice();
@@ -138,7 +138,7 @@ export function acknowledge(s: Store, round: Round, store: StoreId, regions: rea
     if (agreed === undefined || agreed.includes(store)) continue;
     const now = [...agreed, store];
     const peer = s.peers.get(region);
-    // A majority of both halves where the Region is in a joint state.
+    // In a joint state, the quorum needs a majority of both the old and the new voters.
     if (peer !== undefined && hasQuorum(peer.region, (p) => now.includes(p.storeId))) {
       open.delete(region);
       confirmed.push(region);
@@ -156,7 +156,9 @@ export function acknowledge(s: Store, round: Round, store: StoreId, regions: rea
   };
 }
 
-/** R-CHECK-LEADER, R-CHECK-EPOCH: null if this store sees the same leader, term and epoch. */
+/**
+ * Returns the reason to refuse a CheckLeader, or null if this store sees the same leader, term and epoch (R-CHECK-LEADER, R-CHECK-EPOCH).
+ */
 export function whyNotConfirm(s: Store, info: LeaderInfo, checkEpoch: boolean): VoterRefusalReason | null {
   const peer = s.peers.get(info.region);
   if (peer === undefined) return 'no-replica';
@@ -165,8 +167,8 @@ export function whyNotConfirm(s: Store, info: LeaderInfo, checkEpoch: boolean): 
 }
 
 /**
- * A PrepareMerge of this Region is committed, applied here or not: from then on the target may write its range at any
- * moment (R-RTS-HONOUR-DISCARD). TiKV notes this for its safe ts, and does not look at it for change capture.
+ * True if a PrepareMerge of this Region is committed, even if it is not applied here. From then on the target may write to its range at any
+ * moment (R-RTS-HONOUR-DISCARD). TiKV checks this for its safe ts, but not for change data capture.
  */
 function mergePrepared(peer: Peer): boolean {
   if (peer.mergeState !== null) return true;

@@ -22,31 +22,33 @@ const NO_ROUND: RoundResult = {
   withoutTs: false,
 };
 
-/** What a round came to: this candidate holds for these Regions, but for those with an older write in flight. */
+/** The result of a round: the candidate is the resolved ts of these Regions, except where `unapplied` has an older write in flight. */
 export interface Resolved extends Pick<Candidate, 'candidate' | 'unapplied'> {
   readonly regions: readonly RegionId[];
 }
 
-/** A Region without a majority: since the start of the first round in a row that found none. */
+/**
+ * The state of a Region whose leader no quorum has confirmed. `sinceUs` is the start of the first of the consecutive rounds that failed.
+ */
 interface Lack {
   readonly sinceUs: number;
   readonly agreed: readonly StoreId[];
   readonly silent: readonly StoreId[];
 }
 
-/** What keeps a round from resolving a Region up to now. */
+/** The conditions that keep a round from advancing a Region's resolved ts to the present. */
 export interface RoundWaits {
-  /** The oldest raw write that the resolved ts may not pass. A memory lock holds all Regions of its store. */
+  /** The oldest raw write that bounds the resolved ts. A memory lock holds back all Regions of its store. */
   readonly write: KeyGuard | null;
   readonly lock: TrackedLock | null;
-  /** The stores that the open round has waited long for. */
+  /** The stores whose reply to the open round is overdue. */
   readonly silent: readonly StoreId[];
 }
 
-/** Whose rounds they are. The kinds of their timers begin with it. */
+/** The component that runs the rounds. Its name is the prefix of their timer kinds. */
 type Owner = 'cdc' | 'safe-ts';
 
-/** The next round is due, unless another has begun after the one of `lastDueUs`. */
+/** Fires when the next round is due. It is stale if another round has started since the one at `lastDueUs`. */
 export interface RoundDue {
   readonly kind: `${Owner}.min-ts`;
   readonly lastDueUs: number;
@@ -57,7 +59,7 @@ interface RoundTimeout {
   readonly id: number;
 }
 
-/** Answers to both owners come in the same kind of message, and are told apart by their ids. */
+/** The first round id of each owner. Both get their replies in the same kind of message, so their ids must not overlap. */
 const FIRST_ID = { cdc: 1, 'safe-ts': 1_000_000_001 };
 
 /**
@@ -73,11 +75,11 @@ export class Rounds {
   private readonly owner: Owner;
   private nextId: number;
   private open: Round | null = null;
-  /** When the timer of the newest round went off. */
+  /** The time at which the latest round's timer fired. */
   dueUs = 0;
-  /** How the newest round ended. */
+  /** The result of the latest round. */
   last: RoundResult = NO_ROUND;
-  /** The Regions that it left unconfirmed. Replaced, never changed. */
+  /** The Regions that the latest round left unconfirmed. Replaced, never changed in place. */
   private lacks: ReadonlyMap<RegionId, Lack> = new Map();
 
   constructor(store: Store, rules: RoundRules, owner: Owner) {
@@ -96,13 +98,13 @@ export class Rounds {
     ctx.setTimer(delayUs, timer);
   }
 
-  /** The result of the round that has run out of time with this timer, if any has. */
+  /** Ends the open round if `timer` is its timeout, and returns its result. Otherwise returns null. */
   onTimeout(timer: Timer, ctx: ActorContext): Resolved | null {
     const late = timer.kind === `${this.owner}.round-timeout` && this.open?.id === (timer as RoundTimeout).id;
     return late ? this.finish(ctx) : null;
   }
 
-  /** `ts0` is null when the store got no timestamp. */
+  /** Starts a round, and returns its result if it ends at once. `ts0` is null if the store got no timestamp. */
   begin(regions: readonly RegionId[], ts0: Ts | null, ctx: ActorContext): Resolved | null {
     if (ts0 === null || regions.length === 0) {
       this.last = { ...NO_ROUND, atUs: ctx.monotonicUs(), withoutTs: regions.length > 0 };
@@ -118,7 +120,7 @@ export class Rounds {
     return null;
   }
 
-  /** Another store asks whether it leads (R-CHECK-LEADER, R-CHECK-EPOCH). */
+  /** Replies to another store's CheckLeader with the Regions whose leader this store confirms (R-CHECK-LEADER, R-CHECK-EPOCH). */
   answer(from: ProcessId, message: CheckLeader, ctx: ActorContext): void {
     notePromised(this.s, message.candidate);
     const regions = message.infos.filter((info) => this.confirms(from, info, ctx)).map((info) => info.region);
@@ -145,7 +147,10 @@ export class Rounds {
     return refusal === null;
   }
 
-  /** How the Region stands without its majority. Until a new round has had time for its answers, the one before it is shown. */
+  /**
+   * Returns the state of a Region that lacks a quorum. Until the open round has had time for its replies, returns that of the previous
+   * round.
+   */
   lackOf(region: RegionId, nowUs: number): Lack | undefined {
     const { open } = this;
     const before = this.lacks.get(region);
@@ -156,7 +161,7 @@ export class Rounds {
     return { sinceUs: before?.sinceUs ?? open.startedUs, agreed, silent: open.silent };
   }
 
-  /** The stores that the open round has waited long for. */
+  /** Returns the stores whose reply to the open round is overdue. */
   silentStores(nowUs: number): readonly StoreId[] {
     return this.open === null || nowUs - this.open.startedUs < LONG_WAIT_US ? [] : this.open.awaited;
   }
@@ -167,7 +172,7 @@ export class Rounds {
     return this.isOver(this.open) ? this.finish(ctx) : null;
   }
 
-  /** A call ends with its connection, so the round does not wait for that store's answer. */
+  /** Stops waiting for a store's reply, because a call fails when its connection breaks. */
   onDisconnected(process: ProcessId, ctx: ActorContext): Resolved | null {
     const { open, s } = this;
     const store = open?.awaited.find((each) => s.processOf(each) === process);
@@ -176,7 +181,7 @@ export class Rounds {
     return this.isOver(this.open) ? this.finish(ctx) : null;
   }
 
-  /** Without R-EARLY-QUORUM one silent store holds the round of all Regions until the time-out (tikv#15567). */
+  /** True if the round can end. Without R-EARLY-QUORUM one unresponsive store delays all Regions until the timeout (tikv#15567). */
   private isOver(round: Round): boolean {
     return round.awaited.length === 0 || (this.rules.earlyQuorum && round.open.size === 0);
   }
@@ -203,7 +208,7 @@ export class Rounds {
       withoutTs: false,
     };
     ctx.sometimes('cdc.leadership-unconfirmed', round.open.size > 0);
-    // Where no quorum agreed, somebody must find out who leads.
+    // Wake the Regions without a quorum, so that their peers find out who the leader is.
     wakeRegions(this.s, this.last.unconfirmed);
     this.armNext(ctx);
     return round.confirmed.length === 0 ? null : { candidate, unapplied, regions: round.confirmed };

@@ -7,7 +7,7 @@ import type { Peer } from '../raftstore/peer.ts';
 import type { Store } from '../raftstore/state.ts';
 import type { KvFlashback, KvPrepareFlashback, TxnCommandMessage, TxnReadMessage } from './msg.ts';
 
-/** What every transactional request is checked for, a command as well as a read: the leader's peer, or why not. */
+/** Runs the checks common to all transactional commands and reads. Returns the serving peer, or the Region error. */
 export function checkRequest(
   s: Store,
   message: TxnCommandMessage | TxnReadMessage,
@@ -31,7 +31,7 @@ export function isFlashback(
   return message.kind === 'kv.prepare-flashback' || message.kind === 'kv.flashback';
 }
 
-/** `error`: its real name. */
+/** Traces a rejected request. `error` is the error's name in TiKV. */
 export function traceRefused(
   s: Store,
   { region, request }: TxnCommandMessage | TxnReadMessage,

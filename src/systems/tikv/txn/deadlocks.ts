@@ -10,15 +10,15 @@ import type { KvDetect, KvDetectResponse, WaitFor } from './msg.ts';
 const BYTES = 48;
 
 /**
- * A wait that has timed out stays with the detector for this many `lockWaitUs`. Its client asks again after two round trips, and two
- * waiters that took turns at the store would otherwise never be seen together.
+ * The time for which the detector keeps a wait, as a multiple of `lockWaitUs`. It outlasts the wait's timeout because the client retries
+ * only after two round trips. Otherwise two waiters that alternate at the store would never be seen together.
  */
 const REMEMBERED_WAITS = 3;
 
 /** A store's part in deadlock detection: it reports waits to the leader of the first Region, and may be that leader itself. */
 export class Deadlocks {
   private detector = new Detector();
-  /** The detector as PD has named it, for a store without a replica of the first Region; 0: not known. */
+  /** The detector's store according to PD, or 0 if unknown. Used by a store without a replica of the first Region. */
   private named: StoreId = 0;
 
   constructor(private readonly s: Store) {}
@@ -27,7 +27,7 @@ export class Deadlocks {
     return Object.assign(new Deadlocks(store), { detector: this.detector.clone(), named: this.named });
   }
 
-  /** Returns the answer at once if this store is the detector. */
+  /** Reports the start or end of a wait to the detector. If this store is the detector, returns its response directly. */
   report(
     kind: KvDetect['kind'],
     { waiterTs, holderTs }: WaitFor,
@@ -53,7 +53,7 @@ export class Deadlocks {
     return null;
   }
 
-  /** True if that makes the detector known, so that the waits can be reported. */
+  /** Learns the detector's store from PD's reply. Returns true if it was unknown before, so that the waits can now be reported. */
   onRoute({ routes: [first] }: ScanRegionsResponse): boolean {
     const wasKnown = this.named !== 0;
     const leader = first?.region.startKey === '' ? first.leaderStore : 0;
@@ -61,7 +61,7 @@ export class Deadlocks {
     return !wasKnown && this.named !== 0 && this.firstRegion() === undefined;
   }
 
-  /** `process` is not the detector, or is gone. */
+  /** Forgets the detector's store if it is `process`, which has disconnected or is no longer the detector. */
   forget(process: ProcessId): void {
     if (this.named !== 0 && this.s.processOf(this.named) === process) this.named = 0;
   }

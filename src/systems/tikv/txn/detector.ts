@@ -1,12 +1,14 @@
 import type { Ts } from '../../../model/ts.ts';
 import type { WaitFor } from './msg.ts';
 
-/** Who waits for whom in the whole cluster, as the leader of the first Region knows it (tikv: src/server/lock_manager/deadlock.rs). */
+/** The cluster's wait-for graph, kept by the leader of the first Region (tikv: src/server/lock_manager/deadlock.rs). */
 export class Detector {
-  /** By waiter: its holders, and when each wait expires unless it is reported again. The inner maps are replaced, never changed. */
+  /**
+   * By waiter, the lock holders that it waits for, each with the wait's expiry time. The inner maps are replaced, never changed in place.
+   */
   private waits = new Map<Ts, ReadonlyMap<Ts, number>>();
 
-  /** The cycle that this wait would close, from its waiter on. Without one, the wait is noted until `untilUs`. */
+  /** Returns the cycle that this wait would close, starting at its waiter. If there is none, records the wait until `untilUs`. */
   detect({ waiterTs, holderTs }: WaitFor, nowUs: number, untilUs: number): readonly Ts[] | null {
     this.expire(nowUs);
     const path = this.pathOf(holderTs, waiterTs, new Set());
@@ -32,7 +34,7 @@ export class Detector {
       for (const [holderTs, untilUs] of holders) if (untilUs <= nowUs) this.cleanUp({ waiterTs, holderTs });
   }
 
-  /** The waiters from `from` on, of which the last waits for `to`. */
+  /** Returns a chain of waiters that starts at `from` and whose last member waits for `to`, or null. */
   private pathOf(from: Ts, to: Ts, seen: Set<Ts>): readonly Ts[] | null {
     if (seen.has(from)) return null;
     seen.add(from);

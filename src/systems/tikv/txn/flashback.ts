@@ -13,11 +13,11 @@ import { Actions } from './percolator.ts';
 import type { Result } from './result.ts';
 
 /**
- * A Region's part of a flashback (TiKV, FlashbackToVersion). History is not cut off: the old values become the newest versions.
+ * Runs one step of a Region's flashback (TiKV, FlashbackToVersion). No history is removed: the old values become the newest versions.
  *
  *     prepare ──▶ others get FlashbackInProgress ──▶ locks rolled back ──▶ changed records rewritten ──▶ open again
  *
- * Each step looks at what is left to do, so any of them may be repeated.
+ * Each step starts from the remaining work, so any step may be repeated.
  */
 export function flashback(
   engine: KvEngine,
@@ -46,7 +46,7 @@ function resultOf(outcome: KvFlashbackResponse['outcome'], steps: readonly Step[
   };
 }
 
-/** Also locks whose primary is committed: that commit is taken back with the rest. */
+/** Rolls back a batch of the Region's locks. This includes locks whose primary is committed, since the flashback undoes that commit too. */
 function rollLocksBack(
   engine: KvEngine,
   region: Region,

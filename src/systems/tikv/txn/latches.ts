@@ -1,13 +1,15 @@
 /**
- * Who may work on which key, over the whole store (TiKV, storage/txn/latch): commands of one key wait for each other
- * in the order they came, so what one of them read stays true until it is applied. A command takes all its keys at
- * once, in key order, so two can never wait for each other.
+ * The per-key latches of a whole store (TiKV, storage/txn/latch). Commands on one key run in arrival order, so what a command has read
+ * stays valid until it is applied. A command queues for all its keys at once, in key order, so two commands cannot deadlock.
  */
 export class Latches {
-  /** Encoded key → commands, the owner first. */
+  /** By encoded key, the queue of commands. The first holds the latch. */
   private readonly queues = new Map<string, number[]>();
 
-  /** True when all keys are owned now. With `isNext`, it goes right behind the owner; only a command of one key may, or two could deadlock. */
+  /**
+   * Queues a task for its keys, and returns true if it holds all their latches. With `isNext` it is queued directly behind the holder,
+   * which only a single-key command may request, or two commands could deadlock.
+   */
   acquire(task: number, keys: readonly string[], isNext = false): boolean {
     let owned = true;
     for (const key of keys) {
@@ -22,12 +24,12 @@ export class Latches {
     return owned;
   }
 
-  /** Whether `task` owns all of its keys. */
+  /** True if `task` holds the latches of all its keys. */
   owns(task: number, keys: readonly string[]): boolean {
     return keys.every((key) => this.queues.get(key)?.[0] === task);
   }
 
-  /** Gives the keys up; returns who is first in a queue now. */
+  /** Releases a task's latches, and returns the tasks that are now first in those queues. */
   release(task: number, keys: readonly string[]): number[] {
     const next: number[] = [];
     for (const key of keys) {

@@ -5,11 +5,11 @@ import type { Ts } from '../../../model/ts.ts';
 import type { Message } from '../../../sim/actor.ts';
 import type { RegionError } from '../msg.ts';
 
-/** Transactional requests and answers (kvproto, kvrpcpb). Keys are the user's: `t1_r42` for a record. */
+/** Transactional requests and responses (kvproto, kvrpcpb). Keys are user keys, such as `t1_r42` for a record. */
 
 interface KvRequest extends Message {
   readonly request: number;
-  /** Which call of the request, and which attempt of it; the answer repeats it. */
+  /** Identifies the call within the request, and its attempt. The response echoes it. */
   readonly call: number;
   readonly region: RegionId;
   readonly epoch: RegionEpoch;
@@ -22,12 +22,12 @@ interface KvResponse extends Message {
   readonly keyError: KeyError | null;
 }
 
-/** A request without what its way to a Region adds to it. */
+/** A request without the fields that the client adds when it routes the request to a Region. */
 export type Unrouted<M extends KvRequest> = M extends KvRequest
   ? Omit<M, Exclude<keyof KvRequest, 'kind'>>
   : never;
 
-/** A lock that somebody ran into. */
+/** Describes a lock that a request has encountered. */
 export interface LockInfo {
   readonly key: string;
   readonly primary: string;
@@ -35,14 +35,14 @@ export interface LockInfo {
   readonly ttlMs: number;
   readonly minCommitTs: Ts;
   readonly asyncCommit: boolean;
-  /** Of the primary of an asynchronous commit. */
+  /** The secondary keys, if this is the primary lock of an async commit. */
   readonly secondaries: readonly string[];
   readonly isPessimistic?: true;
 }
 
 /** Errors about keys, with the real names (kvrpcpb.KeyError; TiKV, storage::mvcc). */
 export type KeyError =
-  /** `others`: the locks on further keys of a prewrite. */
+  /** `others` has the locks found on further keys of a prewrite. */
   | { readonly type: 'KeyIsLocked'; readonly lock: LockInfo; readonly others?: readonly LockInfo[] }
   | {
       readonly type: 'WriteConflict';
@@ -65,7 +65,7 @@ export type KeyError =
       readonly attemptedCommitTs: Ts;
       readonly minCommitTs: Ts;
     }
-  /** Records that the answer would rest on may have been collected. */
+  /** Records that the reply depends on may have been garbage-collected. */
   | { readonly type: 'GCTooEarly'; readonly safePoint: Ts }
   | { readonly type: 'InvalidKeyMode'; readonly key: string };
 
@@ -74,15 +74,15 @@ export interface KvGet extends KvRequest {
   readonly kind: 'kv.get';
   readonly key: string;
   readonly ts: Ts;
-  /** Start ts of transactions whose locks need not be minded: they will commit later, or not at all. */
+  /** The start ts of each transaction whose locks the read may ignore, because it will commit later or not at all. */
   readonly bypass: readonly Ts[];
-  /** How a `reads` workload wants it served; absent for every other client. Any replica may serve the last two. */
+  /** The read mode of a `reads` workload; absent for other clients. Any replica may serve `replica` and `stale` reads. */
   readonly mode?: 'leader' | 'replica' | 'stale';
-  /** Its ts is of the past, and the reader compares it with the safe point of garbage collection. */
+  /** True if the read is at a past timestamp, which the client itself checks against the GC safe point. */
   readonly isOfPast?: boolean;
 }
 
-/** A client asks whether a store that did not answer is back. */
+/** A client's health check of a store that has stopped responding. */
 export interface KvHealth extends Message {
   readonly kind: 'kv.health';
 }
@@ -94,60 +94,60 @@ export interface KvHealthResponse extends Message {
 export interface KvGetResponse extends KvResponse {
   readonly kind: 'kv.get-response';
   readonly value: string | null;
-  /** How it was served, if the request had a `mode` and there is no error. */
+  /** The method by which the read was served. Set if the request had a `mode` and succeeded. */
   readonly way?: ReadMethod;
-  /** Of the version read, TS_ZERO when there is none. */
+  /** The commit ts of the version read, or TS_ZERO if there is none. */
   readonly commitTs: Ts;
 }
 
 /** Lists the Region's locks of transactions that began at or before `ts`, in key order. */
 export interface KvScanLock extends KvRequest {
   readonly kind: 'kv.scan-lock';
-  /** Where to begin; '' for the Region's start. */
+  /** The first key to scan, or '' for the Region's start. */
   readonly startKey: string;
   readonly ts: Ts;
   readonly limit: number;
 }
 
-/** `keyError`: KeyIsLocked by a lock that is on its way into the log. */
+/** The locks found. `keyError` is KeyIsLocked if the range has a memory lock of a prewrite that is not applied yet. */
 export interface KvScanLockResponse extends KvResponse {
   readonly kind: 'kv.scan-lock-response';
   readonly locks: readonly LockInfo[];
 }
 
 export interface Mutation {
-  /** `insert` demands that the key does not exist. */
+  /** The operation. `insert` requires that the key does not exist. */
   readonly op: 'put' | 'delete' | 'insert' | 'lock';
   readonly key: string;
   readonly value: string | null;
-  /** Of a key that was locked by a fair request: the for-update ts that its lock must have. */
+  /** For a key locked by a fair request: the for-update ts that its lock must have. */
   readonly lockTs?: Ts | undefined;
 }
 
 export interface KvPrewrite extends KvRequest {
   readonly kind: 'kv.prewrite';
-  /** Id of the cluster that a changefeed has copied it from (txn_source); absent: an application wrote it. */
+  /** The id of the cluster that a changefeed copied the transaction from (txn_source). Absent if an application wrote it. */
   readonly source?: number | undefined;
   readonly startTs: Ts;
   readonly primary: string;
   readonly mutations: readonly Mutation[];
   readonly ttlMs: number;
-  /** At least `startTs + 1`. */
+  /** The lower bound of the commit ts, at least `startTs + 1`. */
   readonly minCommitTs: Ts;
   readonly asyncCommit: boolean;
   /** All keys but the primary, when the primary is among `mutations` of an asynchronous commit. */
   readonly secondaries: readonly string[];
-  /** Of a pessimistic transaction, which has locked every key: the newest ts at which it did. */
+  /** For a pessimistic transaction, which has locked every key: its latest for-update ts. */
   readonly forUpdateTs?: Ts | undefined;
-  /** `mutations` are all that the transaction writes: commit them at once. */
+  /** True for a one-phase commit: `mutations` are all of the transaction's writes, and are committed at once. */
   readonly onePc?: boolean;
 }
 
 export interface KvPrewriteResponse extends KvResponse {
   readonly kind: 'kv.prewrite-response';
-  /** Of an asynchronous commit: the commit ts is at least this. TS_ZERO otherwise. */
+  /** For an async commit, the lower bound of the commit ts. TS_ZERO otherwise. */
   readonly minCommitTs: Ts;
-  /** The keys are committed at this ts, by this request or an earlier one. */
+  /** The commit ts, if this request or an earlier one has committed the keys. */
   readonly commitTs?: Ts;
 }
 
@@ -159,23 +159,25 @@ export interface KvPessimisticLock extends KvRequest {
   readonly startTs: Ts;
   readonly forUpdateTs: Ts;
   readonly ttlMs: number;
-  /** The transaction holds no lock yet, so its wait cannot close a cycle. */
+  /** True if the transaction holds no lock yet, so that its wait cannot close a cycle. */
   readonly isFirstLock: boolean;
-  /** How long it may wait at the store, if the store allows that much. */
+  /** The longest time that the request may wait at the store. The store's own limit applies too. */
   readonly waitUs: number;
-  /** A fair request names one key, and gets its lock even if it has a version above `forUpdateTs` (`WakeUpModeForceLock`). */
+  /**
+   * True for fair locking: the request names one key, and gets its lock even with a version above `forUpdateTs` (`WakeUpModeForceLock`).
+   */
   readonly isFair?: true;
 }
 
 export interface KvPessimisticLockResponse extends KvResponse {
   readonly kind: 'kv.pessimistic-lock-response';
   readonly values: readonly (string | null)[];
-  /** For a fair request: the lock's for-update ts, as of which the value was read. Above the request's own, it reports a conflict. */
+  /** For a fair request: the lock's for-update ts, as of which the value was read. A value above the request's own signals a conflict. */
   readonly lockTs?: Ts;
 }
 
 interface KvCleanup extends KvRequest {
-  /** It is also meant for the transaction's other locks in this Region. */
+  /** True if the request also applies to the transaction's other locks in this Region. */
   readonly wholeRegion?: true;
 }
 
@@ -190,18 +192,18 @@ export interface KvPessimisticRollbackResponse extends KvResponse {
   readonly kind: 'kv.pessimistic-rollback-response';
 }
 
-/** One transaction waits for another. */
+/** An edge of the wait-for graph: one transaction waits for another's lock. */
 export interface WaitFor {
   readonly waiterTs: Ts;
   readonly holderTs: Ts;
 }
 
-/** A store tells the deadlock detector that a wait has begun, or that it is over. */
+/** A store's report to the deadlock detector that a wait has started or ended. */
 export interface KvDetect extends Message, WaitFor {
   readonly kind: 'kv.detect' | 'kv.detect-clean-up';
 }
 
-/** Only where the wait closes a cycle, or (null) the store that was told is not the detector. */
+/** Sent only if the wait closes a cycle, or, with a null `cycle`, if the store that got the report is not the detector. */
 export interface KvDetectResponse extends Message, WaitFor {
   readonly kind: 'kv.detect-response';
   readonly cycle: readonly Ts[] | null;
@@ -212,7 +214,7 @@ export interface KvCommit extends KvRequest {
   readonly keys: readonly string[];
   readonly startTs: Ts;
   readonly commitTs: Ts;
-  /** On the second cluster: upstream commit ts of the change that each key carries; TS_ZERO upstream (hidden ground truth). */
+  /** On the second cluster, the upstream commit ts of each key's change. TS_ZERO upstream (hidden ground truth). */
   readonly sourceTs: readonly Ts[];
 }
 
@@ -220,7 +222,7 @@ export interface KvCommitResponse extends KvResponse {
   readonly kind: 'kv.commit-response';
 }
 
-/** The transaction gives up: its locks go, and nobody may lock these keys for it again. */
+/** Rolls a transaction back on these keys: removes its locks, and prevents it from locking them again. */
 export interface KvRollback extends KvRequest {
   readonly kind: 'kv.rollback';
   readonly keys: readonly string[];
@@ -231,17 +233,17 @@ export interface KvRollbackResponse extends KvResponse {
   readonly kind: 'kv.rollback-response';
 }
 
-/** Asks a primary what became of its transaction, and ends it when its time is over. */
+/** Checks a transaction's status at its primary key, and rolls the transaction back if its TTL has expired. */
 export interface KvCheckTxnStatus extends KvRequest {
   readonly kind: 'kv.check-txn-status';
   readonly primary: string;
   readonly startTs: Ts;
-  /** Whoever asks reads at this ts; TS_ZERO: a writer. */
+  /** The caller's read timestamp, or TS_ZERO if the caller is a writer. */
   readonly callerStartTs: Ts;
   readonly currentTs: Ts;
-  /** A transaction of which there is no trace is rolled back. */
+  /** True to roll the transaction back if its primary has neither its lock nor its write record. */
   readonly rollbackIfNotExist: boolean;
-  /** The lock that was run into is pessimistic. Its transaction may not have begun to commit, and needs no rollback record. */
+  /** True if the encountered lock is pessimistic. Its transaction may not have begun to commit, and needs no rollback record. */
   readonly resolvesPessimistic?: boolean;
 }
 
@@ -254,15 +256,15 @@ export interface KvCheckTxnStatusResponse extends KvResponse {
     | 'LockNotExistRollback'
     | 'LockNotExistDoNothing'
     | 'MinCommitTsPushed';
-  /** It committed at this ts; TS_ZERO otherwise. */
+  /** The commit ts if the transaction has committed, else TS_ZERO. */
   readonly commitTs: Ts;
-  /** It is rolled back, or with `resolvesPessimistic` has no claim to its pessimistic locks any more. */
+  /** True if the transaction is rolled back or, with `resolvesPessimistic`, if its pessimistic locks may be removed. */
   readonly rolledBack: boolean;
   /** The primary's lock while the transaction is alive (or is an expired asynchronous commit). */
   readonly lock: LockInfo | null;
 }
 
-/** Asks secondaries of an asynchronous commit; one that is not locked will not be any more. */
+/** Checks the secondary locks of an async commit. A key without its lock or a commit record is rolled back, so it can never be locked. */
 export interface KvCheckSecondaryLocks extends KvRequest {
   readonly kind: 'kv.check-secondary-locks';
   readonly keys: readonly string[];
@@ -271,14 +273,14 @@ export interface KvCheckSecondaryLocks extends KvRequest {
 
 export interface KvCheckSecondaryLocksResponse extends KvResponse {
   readonly kind: 'kv.check-secondary-locks-response';
-  /** How many of the keys are locked; with all of them the transaction is committed. */
+  /** The number of keys that are locked. If all secondaries are, the transaction is committed. */
   readonly locked: number;
   readonly minCommitTs: Ts;
-  /** Found committed; TS_ZERO otherwise. */
+  /** The commit ts if a key was found committed, else TS_ZERO. */
   readonly commitTs: Ts;
 }
 
-/** Carries a decision over to keys: commit at `commitTs`, or TS_ZERO for rollback. Keys without the lock stay as they are. */
+/** Commits a transaction's locks at `commitTs`, or rolls them back if that is TS_ZERO. Keys without its lock are unchanged. */
 export interface KvResolveLock extends KvCleanup {
   readonly kind: 'kv.resolve-lock';
   readonly startTs: Ts;
@@ -290,7 +292,7 @@ export interface KvResolveLockResponse extends KvResponse {
   readonly kind: 'kv.resolve-lock-response';
 }
 
-/** A transaction that takes long says that it is still alive. */
+/** Extends the TTL of a long-running transaction's primary lock. */
 export interface KvTxnHeartBeat extends KvRequest {
   readonly kind: 'kv.txn-heart-beat';
   readonly primary: string;
@@ -303,12 +305,14 @@ export interface KvTxnHeartBeatResponse extends KvResponse {
   readonly ttlMs: number;
 }
 
-/** The first phase of a flashback: the Region refuses transactions until the second is over. */
+/** The first phase of a flashback. The Region then rejects transactions until the second phase has ended. */
 export interface KvPrepareFlashback extends KvRequest {
   readonly kind: 'kv.prepare-flashback';
 }
 
-/** The second: rolls all locks back, and gives each record a new version with its value as of `version`. One batch a request. */
+/**
+ * The second phase of a flashback: rolls back all locks, and rewrites each record with its value as of `version`, one batch per request.
+ */
 export interface KvFlashback extends KvRequest {
   readonly kind: 'kv.flashback';
   readonly version: Ts;
@@ -318,15 +322,15 @@ export interface KvFlashback extends KvRequest {
 
 export interface KvFlashbackResponse extends KvResponse {
   readonly kind: 'kv.flashback-response';
-  /** `more`: ask again. */
+  /** The result of this batch. After `more`, the client must repeat the request. */
   readonly outcome: 'done' | 'more' | 'FlashbackNotPrepared';
 }
 
-/** What does not go through the scheduler. */
+/** The requests that bypass the transaction scheduler. */
 export type TxnReadMessage = KvGet | KvScanLock;
 export type TxnReadResponse = KvGetResponse | KvScanLockResponse;
 
-/** What does: everything but reads. */
+/** The requests that go through the transaction scheduler: all except reads. */
 export type TxnCommandMessage =
   | KvPessimisticLock
   | KvPessimisticRollback

@@ -49,23 +49,23 @@ export type KeyCommand = Exclude<TxnCommandMessage, KvPrepareFlashback | KvFlash
 /** A key that a prewrite may write. */
 interface Admitted extends KeyLock {
   readonly value: string | null;
-  /** It has the transaction's pessimistic lock. */
+  /** True if the key holds the transaction's pessimistic lock. */
   readonly wasLocked: boolean;
 }
 
-/** The store chooses the commit ts, or its lower bound, and not PD. */
+/** True if the store, not PD, chooses the commit ts or its lower bound. */
 export function picksCommitTs({ asyncCommit, onePc = false }: KvPrewrite): boolean {
   return asyncCommit || onePc;
 }
 
 /**
- * Percolator's commands (TiKV, storage/txn/actions): pure functions of what is applied; the scheduler's latches see to
- * it that nobody else changes the keys meanwhile.
+ * Percolator's commands (TiKV, storage/txn/actions): pure functions of the applied state. The scheduler's latches ensure that no other
+ * command changes the keys meanwhile.
  *
  *                     prewrite                    commit
  *     (nothing) ────────────────▶ locked ──────────────────────▶ committed at commit ts
  *         │                         │
- *         │ rollback: a record      │ rollback, TTL over, resolved as rolled back
+ *         │ rollback: a record      │ rollback, TTL expired, resolved as rolled back
  *         │ that keeps late         ▼
  *         └──prewrites out────▶ rolled back
  *
@@ -80,7 +80,9 @@ export class Actions {
   private memoryLocks: KeyLock[] = [];
   private isAmended = false;
 
-  /** For one command. Records at or below `safePoint` may have been collected. `inMemory`: the leader's pessimistic locks. */
+  /**
+   * An instance runs one command. Records at or below `safePoint` may have been collected. `inMemory` has the leader's pessimistic locks.
+   */
   constructor(
     engine: KvEngine,
     rules: TxnRules,
@@ -92,7 +94,7 @@ export class Actions {
     this.safePoint = safePoint;
   }
 
-  /** `maxReadTs` is the largest ts that readers or resolved ts were promised. */
+  /** Runs a command and returns its writes and response. `maxReadTs` is the largest ts of any read or resolved ts on this store. */
   run(message: KeyCommand, maxReadTs: Ts): Result {
     if (message.kind === 'kv.pessimistic-lock')
       return acquire(message, this.engine, (key) => this.lockOf(key), this.rules.lockNewest, this.safePoint);
@@ -138,7 +140,7 @@ export class Actions {
       keyError,
       minCommitTs: TS_ZERO,
     });
-    // The delete that it conflicts with, or its own rollback record, may be gone.
+    // A conflicting delete, or the transaction's own rollback record, may have been garbage-collected.
     if (message.startTs <= this.safePoint) return refusal({ type: 'GCTooEarly', safePoint: this.safePoint });
     const inTheWay: LockInfo[] = [];
     const admitted: Admitted[] = [];
@@ -167,7 +169,7 @@ export class Actions {
     };
   }
 
-  /** The lock that a key gets, or what an earlier attempt of the same prewrite has done to it. */
+  /** Checks one key of a prewrite. Returns its new lock, the lock or commit ts from an earlier attempt, or an error. */
   private admit(
     message: KvPrewrite,
     mutation: Mutation,
@@ -182,12 +184,12 @@ export class Actions {
       return { error: { type: 'PessimisticLockNotFound', key: mutation.key } };
     if (own === null) {
       const outcome = outcomeOf(this.engine, key, startTs);
-      // It has committed in one phase, or somebody finished its async commit. A lock that has come since must not make it look failed.
+      // The transaction committed in one phase, or another client resolved its async commit. A newer lock must not make it look failed.
       if (outcome.type === 'committed') return outcome;
       const newest = seekWrite(this.engine, key, TS_MAX);
       const isRolledBack = outcome.type === 'rolled-back';
       if (forUpdateTs !== undefined) {
-        // Its lock is lost. The key's for-update ts went with it, so only a key that is untouched since the start ts is safe.
+        // The pessimistic lock was lost, and the key's for-update ts with it. So only a key unchanged since the start ts is safe.
         const isOvertaken = this.rules.lostLock && (newest?.commitTs ?? TS_ZERO) >= startTs;
         if (held !== null || isRolledBack || isOvertaken)
           return { error: { type: 'PessimisticLockNotFound', key: mutation.key } };
@@ -205,24 +207,24 @@ export class Actions {
     return { key, lock, value: mutation.value, wasLocked: own !== null };
   }
 
-  /** The fair lock that the client knows was lost, and a delayed copy of its request has locked a newer version. */
+  /** True if the fair lock that the client knows of was lost, and a delayed copy of its request has locked a newer version. */
   private isTakenAgain(own: Lock | null, { lockTs }: Mutation): boolean {
     return this.rules.sameLock && own !== null && lockTs !== undefined && lockTs !== own.forUpdateTs;
   }
 
-  /** It replaces `own`, the transaction's pessimistic lock, if there is one. */
+  /** Returns a prewrite's lock. It replaces `own`, the transaction's pessimistic lock, if there is one. */
   private prewriteLock(message: KvPrewrite, mutation: Mutation, own: Lock | null, maxReadTs: Ts): Lock {
     const { startTs, forUpdateTs } = message;
     const short = mutation.value !== null && mutation.value.length <= SHORT_VALUE_MAX_BYTES;
-    // The commit ts must be above every timestamp that was read at or promised to subscribers.
+    // The commit ts must be above every read timestamp and every resolved ts of this store.
     const pushed = picksCommitTs(message) && this.rules.maxTsPush ? ((maxReadTs + 1) as Ts) : TS_ZERO;
-    // Only the primary lock lists the others.
+    // Only the primary lock lists the secondaries.
     const secondaries = mutation.key === message.primary ? message.secondaries : SHARED_EMPTY_LIST;
     return {
       type: mutation.op === 'insert' ? 'put' : mutation.op,
       primary: encodeRawKey(message.primary),
       startTs,
-      // Heartbeats and readers may have raised these two in the pessimistic lock.
+      // Heartbeats and readers may have raised the TTL and the min commit ts of the pessimistic lock.
       ttlMs: Math.max(message.ttlMs, own?.ttlMs ?? 0),
       minCommitTs: maxTs(maxTs(message.minCommitTs, pushed), own?.minCommitTs ?? TS_ZERO),
       shortValue: short ? mutation.value : null,
@@ -274,7 +276,7 @@ export class Actions {
       const lock = this.lockOf(key);
       if (lock === null || lock.startTs !== startTs || lock.type === 'pessimistic') {
         if (outcomeOf(this.engine, key, startTs).type === 'committed') continue;
-        // An earlier attempt may have committed it, and that record may be gone.
+        // An earlier attempt may have committed the key, and its record may have been garbage-collected.
         if (startTs <= this.safePoint) return { type: 'GCTooEarly', safePoint: this.safePoint };
         return { type: 'TxnLockNotFound', key: userKey, startTs };
       }
@@ -349,7 +351,7 @@ export class Actions {
     this.changes.push({ type: 'rollback', key, startTs: lock.startTs });
   }
 
-  /** A prewrite that is still on its way must find that its transaction is over. */
+  /** Writes a rollback record, so that a delayed prewrite of the transaction fails. */
   private noteRollback(key: string, startTs: Ts): void {
     if (!this.rules.rollbackRecord) return;
     const commit = seekWrite(this.engine, key, startTs);
@@ -366,7 +368,7 @@ export class Actions {
     this.put('write', versionKey(key, startTs), encodeWrite(record));
   }
 
-  /* ---- what became of it ------------------------------------------------------------------------------------ */
+  /* ---- transaction status ------------------------------------------------------------------------------------ */
 
   private checkTxnStatus(message: KvCheckTxnStatus): ResponseBody {
     const { startTs, primary } = message;
@@ -385,7 +387,7 @@ export class Actions {
 
   private checkLock(message: KvCheckTxnStatus, key: string, lock: Lock): ResponseBody {
     const { callerStartTs, currentTs } = message;
-    // Its secondaries may all be locked, and then it is committed: only they can tell.
+    // An async commit is committed once all its secondaries are locked, so only they can decide its status.
     if (lock.asyncCommit) return status({ lock: lockInfo(key, lock) });
     if (isTtlExpired(lock.startTs, lock.ttlMs, currentTs)) {
       if (lock.type === 'pessimistic' && message.resolvesPessimistic === true) {
@@ -413,7 +415,7 @@ export class Actions {
     for (const userKey of message.keys) {
       const key = encodeRawKey(userKey);
       const lock = this.lockOf(key);
-      // It is not prewritten, and must never be.
+      // The key is not prewritten, and must never be.
       if (lock?.startTs === startTs && lock.type === 'pessimistic') this.dropLock(key, lock);
       else if (lock?.startTs === startTs) {
         locked++;

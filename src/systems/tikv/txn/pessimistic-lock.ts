@@ -10,9 +10,9 @@ import { answerOnly, keyIsLocked } from './result.ts';
 import type { KeyLock, Result } from './result.ts';
 
 /**
- * Locks all keys of a request or none, and reads them (tikv: src/storage/txn/actions/acquire_pessimistic_lock.rs). With
- * `mustBeNewest` (R-TXN-LOCK-NEWEST), a version above the for-update ts makes the client repeat its statement. A fair request gets its
- * lock all the same, as of that version; any other is refused.
+ * Locks all keys of a request or none, and reads them (tikv: src/storage/txn/actions/acquire_pessimistic_lock.rs). With `mustBeNewest`
+ * (R-TXN-LOCK-NEWEST), a version above the for-update ts makes the client repeat its statement. A fair request still gets its lock, as of
+ * that version; any other request is rejected.
  */
 export function acquire(
   message: KvPessimisticLock,
@@ -37,7 +37,7 @@ export function acquire(
       lockTs = admitted;
       acquired.push({ key, lock: pessimisticLock(message, lockTs) });
     } else if (held.startTs !== startTs) return refusal(keyIsLocked(key, held));
-    // The answer to an earlier attempt may have been lost, so its conflict is reported again.
+    // The response to an earlier attempt may have been lost, so its conflict is reported again.
     else if (isFair) lockTs = held.forUpdateTs ?? lockTs;
     values.push(readAt(engine, key, lockTs)?.value ?? null);
   }
@@ -50,7 +50,7 @@ export function acquire(
   };
 }
 
-/** The for-update ts at which a free key is locked, or why it is not. */
+/** Returns the for-update ts at which an unlocked key can be locked, or the error. */
 function admit(
   { startTs, forUpdateTs, isFair }: KvPessimisticLock,
   key: string,

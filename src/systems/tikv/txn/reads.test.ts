@@ -5,7 +5,7 @@ import type { Actor, Message } from '../../../sim/actor.ts';
 import { MiniCluster } from '../../testing/mini-cluster.ts';
 import type { KvPrewrite, KvScanLock, KvScanLockResponse, TxnResponse } from './msg.ts';
 
-/** Somebody who asks stores and keeps what they answer. */
+/** An actor that sends requests to stores and records their responses. */
 class Caller implements Actor {
   readonly answers: Message[] = [];
   start(): void {}
@@ -61,7 +61,7 @@ class Bench {
       asyncCommit,
       secondaries: [],
     };
-    // An asynchronous one is looked at while it is on its way into the log.
+    // An async prewrite is inspected before it is applied.
     const answer = this.ask(region, prewrite, asyncCommit ? 0.000_02 : 0.1);
     if (!asyncCommit) expect(answer).toMatchObject({ error: null, keyError: null });
   }

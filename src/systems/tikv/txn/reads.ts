@@ -21,7 +21,7 @@ import { keyIsLocked, lockInfo } from './result.ts';
 import { checkRequest, traceRefused } from './check.ts';
 import type { KeyError, KvGet, KvScanLock, LockInfo, TxnReadMessage, TxnReadResponse } from './msg.ts';
 
-/** What a read found, or why nothing. */
+/** The result or the error of a read. */
 interface ReadResult {
   readonly bytes: number;
   readonly error?: RegionError | null;
@@ -32,7 +32,7 @@ interface ReadResult {
   readonly locks?: readonly LockInfo[];
 }
 
-/** Bytes of an answer without what was found, and of a lock in it. */
+/** The size of a read's response, excluding the value or locks in it. */
 const ANSWER_BYTES = 48;
 const REFUSAL_BYTES = 64;
 const LOCK_BYTES = 48;
@@ -79,7 +79,8 @@ export class TxnReads {
 
   read(from: ProcessId, message: TxnReadMessage, way: ReadMethod, ctx: ActorContext): void {
     const { s } = this;
-    // First the promise that nothing will commit at or below this ts unseen, then the look. A safe ts has made it already (tikv#10443).
+    // Raise the max ts before checking locks, so that no later async commit falls at or below the read. For a stale read, the safe ts
+    // already guarantees that (tikv#10443).
     if (way !== 'stale') s.locks.updateMaxTs(message.ts);
     const peer = s.peers.get(message.region);
     if (peer !== undefined) peer.readsServed++;
@@ -90,7 +91,7 @@ export class TxnReads {
   private get(from: ProcessId, message: KvGet, way: ReadMethod, ctx: ActorContext): void {
     const { s } = this;
     const { ts, bypass } = message;
-    // In client-go the reader compares, with a safe point that it polls (tikv/kv.go, CheckVisibility).
+    // In client-go the client makes this check, against a safe point that it polls (tikv/kv.go, CheckVisibility).
     if (ts < s.gcSafePoint && message.isOfPast !== true) {
       ctx.sometimes('txn.read-below-safe-point', true, message.region);
       this.refuse(from, message, null, { type: 'GCTooEarly', safePoint: s.gcSafePoint }, ctx);
@@ -115,7 +116,10 @@ export class TxnReads {
     answer(from, message, { bytes, value, commitTs, ...(message.mode && { way }) }, ctx);
   }
 
-  /** Locks of transactions that began at or before `ts`. One on its way into the log is not for others to end yet. */
+  /**
+   * Replies with the locks of transactions that started at or before `ts`. Fails on a memory lock, which cannot be resolved until it is
+   * applied.
+   */
   private scanLock(from: ProcessId, message: KvScanLock, region: KeyRange, ctx: ActorContext): void {
     const { s } = this;
     const { ts, limit } = message;
@@ -147,7 +151,7 @@ export class TxnReads {
   }
 }
 
-/** Whether its transaction may commit at or below the ts of the read (TiKV, Lock::check_ts_conflict). */
+/** True if the lock's transaction may commit a change at or below the read's ts (TiKV, Lock::check_ts_conflict). */
 export function conflicts(lock: Lock, ts: Ts): boolean {
   return changesKey(lock) && lock.startTs <= ts && lock.minCommitTs <= ts;
 }

@@ -8,28 +8,28 @@ export type ResponseBody = {
   [K in TxnResponse['kind']]: Body<Extract<TxnResponse, { kind: K }>>;
 }[TxnResponse['kind']];
 
-/** What a command came to: what to write, what that means, and the answer once it is applied. */
+/** The result of a command: its writes, their effect on each key, and the response to send once they are applied. */
 export interface Result {
   readonly modifies: readonly Modify[];
   readonly changes: readonly TxnChange[];
   readonly body: ResponseBody;
-  /** The Region enters a flashback with it, or leaves one. */
+  /** True if the command starts a flashback of the Region, false if it ends one. Absent otherwise. */
   readonly inFlashback?: boolean;
   /** Locks of an async or one-phase commit that readers must see before it is applied. */
   readonly memoryLocks: readonly KeyLock[];
   /** The new pessimistic locks among `modifies`, which a leader may keep in memory instead. */
   readonly acquired?: readonly KeyLock[];
-  /** A prewrite has gone ahead although a pessimistic lock was lost. */
+  /** True if a prewrite went ahead although its pessimistic lock was lost. */
   readonly isAmended?: boolean;
 }
 
-/** The key is encoded. */
+/** A lock with its encoded key. */
 export interface KeyLock {
   readonly key: string;
   readonly lock: Lock;
 }
 
-/** A command that only answers. */
+/** Returns the result of a command that writes nothing. */
 export function answerOnly(body: ResponseBody): Result {
   return { modifies: [], changes: [], body, memoryLocks: [] };
 }

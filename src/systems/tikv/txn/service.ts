@@ -30,22 +30,22 @@ import type { Waiter, WaiterHost } from './waiters.ts';
 import { withKeysOfRegion } from './whole-region.ts';
 import { ruleFlags } from '../../../model/rule-flags.ts';
 
-/** A command on its way through the scheduler. Frozen. */
+/** A command in progress in the scheduler. Immutable. */
 interface Task {
   readonly from: ProcessId;
   readonly message: TxnCommandMessage;
-  /** Encoded, ascending, each once. */
+  /** The command's encoded keys, sorted and without duplicates. */
   readonly keys: readonly string[];
   readonly receivedUs: number;
-  /** Of a request that has waited for a lock before: when its time is over. */
+  /** The deadline of the lock wait, if the request has already waited for a lock. Null otherwise. */
   readonly waitsUntilUs: number | null;
-  /** What it writes, and what to answer once that is applied. */
+  /** The command's writes and response, or null until it has run. */
   readonly result: Result | null;
-  /** The leader's term when it ran. */
+  /** The leader's term when the command ran. */
   readonly term: number;
-  /** A pipelined lock is answered before it is applied. */
+  /** True if the response was already sent. A pipelined lock is acknowledged before it is applied. */
   readonly isAnswered: boolean;
-  /** Keys with a memory lock. */
+  /** The keys on which the command holds a memory lock. */
   readonly memory: readonly string[];
 }
 
@@ -56,7 +56,7 @@ interface Task {
  *                   ▲                                             │ nothing to write                        │
  *                   └── release, next in the queue ◀── answer ◀───┴──────────────────────────────────────────┘
  *
- * A pessimistic lock may stay in the leader's memory, or be answered once it is proposed. A request for one that is taken joins the waiters.
+ * A pessimistic lock may stay in the leader's memory, or be acknowledged once it is proposed. A request for a locked key waits.
  */
 export class TxnService implements TxnServer, WaiterHost {
   private readonly s: Store;
@@ -132,7 +132,7 @@ export class TxnService implements TxnServer, WaiterHost {
     return this.latches.has(key);
   }
 
-  /** The task owns its keys. */
+  /** Runs a task that has acquired all its latches, after confirming leadership. */
   private begin(id: number, ctx: ActorContext): void {
     const task = this.tasks.get(id);
     if (task === undefined) return;
@@ -167,7 +167,7 @@ export class TxnService implements TxnServer, WaiterHost {
       this.finish(id, { type: 'MaxTimestampNotSynced' }, ctx);
       return;
     }
-    // It reads, so nothing may commit at or below its ts from now on.
+    // A lock request also reads, so from now on nothing may commit at or below its for-update ts.
     if (message.kind === 'kv.pessimistic-lock') s.locks.updateMaxTs(message.forUpdateTs);
     const result = isFlashback(message)
       ? flashback(s.engine, peer.region, this.rules, message, ctx)
@@ -227,7 +227,10 @@ export class TxnService implements TxnServer, WaiterHost {
     });
   }
 
-  /** A lock that apply would refuse is not answered early (tikv: components/raftstore/src/store/peer.rs, CmdEpochChecker). */
+  /**
+   * Acknowledges a pipelined pessimistic lock once it is proposed, unless apply would reject it (tikv:
+   * components/raftstore/src/store/peer.rs, CmdEpochChecker).
+   */
   onTaskProposed(id: number, peer: Peer, ctx: ActorContext): void {
     const task = this.tasks.get(id);
     if (task?.result?.acquired === undefined) return;
@@ -236,7 +239,7 @@ export class TxnService implements TxnServer, WaiterHost {
     this.answer(task, task.result, 'log', ctx);
   }
 
-  /** Applied here, or refused on the way. */
+  /** Completes a task whose command was applied here, or rejected. */
   onTaskDone(id: number, error: RegionError | null, ctx: ActorContext): void {
     this.finish(id, error, ctx);
   }
@@ -254,7 +257,7 @@ export class TxnService implements TxnServer, WaiterHost {
     const released = result === null || this.waiters.size === 0 ? [] : releasedBy(result);
     // A fair waiter takes over the latch too, so that no request in the latch's queue gets the lock before it.
     const freed = released.filter((key) => !this.waiters.handOver(key, ctx));
-    // The owners are found before any begins: one that ends at once begins its own successors, which must not begin twice.
+    // Find all new latch holders before running any. A task that ends at once starts its own successors, which must not start twice.
     const owners = this.latches
       .release(id, task.keys)
       .filter((next) => this.latches.owns(next, this.tasks.get(next)?.keys ?? []));
@@ -318,10 +321,10 @@ export class TxnService implements TxnServer, WaiterHost {
   }
 }
 
-/** Where a pessimistic lock is kept. */
+/** The place where a pessimistic lock is stored. */
 type Kept = 'memory' | 'log';
 
-/** The user keys whose locks a command removes. */
+/** Returns the user keys whose locks a command removes. */
 function releasedBy({ modifies }: Result): readonly string[] {
   return modifies.flatMap(({ cf, key, value }) => (cf === 'lock' && value === null ? decodeRawKey(key) : []));
 }
@@ -348,7 +351,7 @@ function countRarePaths(
 
 const NO_TS: Ts = TS_ZERO;
 
-/** The fields of an answer that says only why not. */
+/** By request kind, the default fields of an error response. */
 const EMPTY: Readonly<Record<TxnCommandMessage['kind'], ResponseBody>> = {
   'kv.pessimistic-lock': { kind: 'kv.pessimistic-lock-response', keyError: null, values: [] },
   'kv.pessimistic-rollback': { kind: 'kv.pessimistic-rollback-response', keyError: null },

@@ -6,15 +6,15 @@ import type { Store } from '../raftstore/state.ts';
 import { Deadlocks } from './deadlocks.ts';
 import type { KeyError, KvDetect, KvDetectResponse, KvPessimisticLock, LockInfo, WaitFor } from './msg.ts';
 
-/** `wake-up-delay-duration`. */
+/** The delay before the waiters behind the oldest one are woken (`wake-up-delay-duration`). */
 const WAKE_UP_DELAY_US = 20 * US_PER_MS;
 
-/** A request for a pessimistic lock that another transaction has. Frozen. */
+/** A request for a pessimistic lock that another transaction holds. Immutable. */
 export interface Waiter {
   readonly from: ProcessId;
   readonly message: KvPessimisticLock;
   readonly lock: LockInfo;
-  /** When it is sent back to its client (monotonic µs). */
+  /** The time at which the wait times out (monotonic µs). */
   readonly untilUs: number;
 }
 
@@ -23,7 +23,7 @@ export interface WaiterTimer {
   readonly waiter: number;
 }
 
-/** The scheduler, as its waiters need it. */
+/** The lock waiters' interface to the transaction scheduler. */
 export interface WaiterHost {
   runAgain(waiter: Waiter, ctx: ActorContext): void;
   turnAway(waiter: Waiter, error: KeyError, ctx: ActorContext): void;
@@ -35,7 +35,7 @@ export interface WaiterHost {
  *     waiting ─┬─ the lock is released ─▶ runs again: the oldest transaction at once, the others 20 ms later;
  *              │                          but all behind a fair request stay, and wait for it
  *              ├─ it closes a cycle ────▶ Deadlock
- *              └─ its time is over ─────▶ KeyIsLocked, and the client checks on the holder
+ *              └─ it times out ─────────▶ KeyIsLocked, and the client checks on the holder
  */
 export class Waiters {
   private waiting = new Map<number, Waiter>();
@@ -57,7 +57,7 @@ export class Waiters {
     return copy;
   }
 
-  /** In the order they came. */
+  /** Returns the waiters in arrival order. */
   all(): Iterable<Waiter> {
     return this.waiting.values();
   }
@@ -75,7 +75,7 @@ export class Waiters {
     this.report('kv.detect', waiter, ctx);
   }
 
-  /** The lock of a user key is gone. True if the oldest waiter is a fair request, which then runs again. */
+  /** Hands a released key to its oldest waiter if that is a fair request, which then runs again. Returns true if so. */
   handOver(key: string, ctx: ActorContext): boolean {
     const [oldest] = this.queuedAt(new Set([key]));
     if (oldest?.[1].message.isFair !== true) return false;
@@ -83,7 +83,7 @@ export class Waiters {
     return true;
   }
 
-  /** The locks of these user keys are gone, and were not handed over. */
+  /** Wakes the waiters for user keys whose locks were released and not handed over. */
   onReleased(keys: ReadonlySet<string>, ctx: ActorContext): void {
     const taken = new Set<string>();
     const promised = new Set<string>();
@@ -98,8 +98,8 @@ export class Waiters {
   }
 
   /**
-   * A key has a new holder. Its fair waiters are reported to the detector again, because they may now close a cycle; the others are
-   * reported when they next ask (tikv: src/server/lock_manager/waiter_manager.rs, handle_update_wait_for).
+   * Updates a key's waiters for its new lock holder. Fair waiters are reported to the detector again, because they may now close a cycle.
+   * The others are reported when they retry (tikv: src/server/lock_manager/waiter_manager.rs, handle_update_wait_for).
    */
   onLocked(lock: LockInfo, ctx: ActorContext): void {
     for (const [id, before] of this.queuedAt(new Set([lock.key]))) {
@@ -156,7 +156,7 @@ export class Waiters {
     this.deadlocks.forget(peer);
   }
 
-  /** The waiters for these user keys, the oldest transaction first. */
+  /** Returns the waiters for these user keys, the oldest transaction first. */
   private queuedAt(keys: ReadonlySet<string>): (readonly [number, Waiter])[] {
     return [...this.waiting]
       .filter(([, { lock }]) => keys.has(lock.key))

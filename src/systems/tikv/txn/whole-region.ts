@@ -6,8 +6,8 @@ import { decodeLock } from '../txn-records.ts';
 import type { TxnCommandMessage } from './msg.ts';
 
 /**
- * The read phase of a cleanup for a whole Region: it finds the transaction's locks, whose keys the command then latches like any
- * others (tikv: src/storage/txn/commands/resolve_lock_readphase.rs, pessimistic_rollback_read_phase.rs).
+ * Adds the keys of all the transaction's locks in the Region to a whole-Region cleanup, which then latches them like any others. This is
+ * TiKV's read phase (tikv: src/storage/txn/commands/resolve_lock_readphase.rs, pessimistic_rollback_read_phase.rs).
  */
 export function withKeysOfRegion(
   message: TxnCommandMessage,
@@ -21,7 +21,7 @@ export function withKeysOfRegion(
     if (decodeLock(bytes).startTs === startTs) found.push(key);
     return true;
   });
-  // A real lock carries this count, and the client decides by it.
+  // With few locks, only the named keys are resolved. In TiKV the lock carries this count, and the client makes the decision.
   if (message.kind === 'kv.resolve-lock' && found.length < RESOLVE_LITE_KEYS) return message;
   return { ...message, keys: [...new Set([...message.keys, ...found.sort().map(decodeRawKey)])] };
 }
