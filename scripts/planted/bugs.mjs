@@ -14,8 +14,8 @@ export const BUGS = [
     id: 1,
     words: 'a leader keeps its lease after MsgTimeoutNow',
     file: 'src/systems/tikv/raftstore/poll.ts',
-    right: 'before it can.\n    peer.leaseUntilUs = 0;\n    peer.leaseSuspect = true;',
-    wrong: 'before it can.',
+    right: 'peer.leaseUntilUs = 0;\n    peer.leaseSuspect = true;',
+    wrong: '',
   },
   {
     id: 2,
