@@ -132,7 +132,7 @@ describe('a one-off operation', () => {
     expect(waited).toBeGreaterThanOrEqual(50);
     expect(waited).toBeLessThanOrEqual(100);
     b.run(100 * MS);
-    // Both went to store 2: the second failure did not turn the route once more.
+    // Both went to store 2: the second failure did not advance the route to yet another store.
     expect(b.requestsTo(2)).toHaveLength(2);
   });
 

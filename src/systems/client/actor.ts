@@ -40,7 +40,7 @@ import { makeWorkload, type WorkloadSpec } from './workloads/index.ts';
 
 type ActorTimer =
   | { readonly kind: 'client.begin'; readonly workload: number }
-  /** An operation has slept enough. */
+  /** The end of an operation's sleep. */
   | { readonly kind: 'client.slept'; readonly slot: number; readonly request: number }
   | { readonly kind: 'client.sweep' }
   | JobTimer
@@ -48,16 +48,16 @@ type ActorTimer =
   | ClientTimer;
 
 const SWEEP: ActorTimer = { kind: 'client.sweep' };
-/** Time-outs are noticed this late at most, as a share of the time-out. One sweep replaces a timer per request. */
+/** The number of sweeps in one RPC timeout, which bounds how late a timeout is noticed. One sweep replaces a timer per request. */
 const SWEEPS_PER_TIMEOUT = 8;
 
 /**
- * One process with many logical threads, each with one operation outstanding. It is the core: threads, workloads and
- * their client of TiKV. What an operation does is in `operations/`, what a workload does in `workloads/`.
+ * A client process with many logical threads, each with one outstanding operation. It owns the threads, the workloads and their TiKV
+ * client. The kinds of operation are in `operations/`, and the kinds of workload in `workloads/`.
  */
 export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost {
   protected readonly options: ClientOptions;
-  /** Restarts so far. Nothing else survives one: workloads begin anew, with new values. */
+  /** The number of restarts so far. After a restart, the workloads start over and write new values. */
   private readonly run: number;
   protected slots = new Slots();
   protected workloads: Workload[] = [];
@@ -68,7 +68,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   private busy = 0;
   private sweeping = false;
   private oneOff = { issued: 0, acked: 0, failed: 0, unknown: 0 };
-  /** How long operations had waited when they were given up. */
+  /** The latencies of the operations that the client gave up on. */
   private givenUp = new QuantileSketch();
 
   constructor(options: ClientOptions, run = 0, nextRequest = 1) {
@@ -108,7 +108,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return this.options.rules;
   }
 
-  /* ---- looking ------------------------------------------------------------------------------------ */
+  /* ---- inspection --------------------------------------------------------------------------------- */
 
   status(): WorkloadRow[] {
     return this.workloads.map((workload) => workload.row(this.process));
@@ -125,7 +125,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return { issued, acked, failed, unknown, inFlight: this.slots.busy().length };
   }
 
-  /** The number that its next request will have. */
+  /** The number that the client's next request will have. */
   get comingRequest(): number {
     return this.nextRequest;
   }
@@ -134,7 +134,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return this.slots.busy().map((slot) => ({ slot, workload: this.workloads[slot.owner]?.id ?? null }));
   }
 
-  /** The encoded key that a busy thread waits for; null while it waits for a timestamp. */
+  /** Returns the encoded key that a busy thread waits for, or null while it waits for a timestamp. */
   awaitedKey(slot: Slot): string | null {
     const operation = operationOf(slot.spec);
     if (operation.awaitedKey === undefined) return this.tikv.keyOfCall(slot);
@@ -146,7 +146,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return [...awaitedLocks(slot.work), ...this.tikv.awaited(slot)];
   }
 
-  /** Those that have a start ts, also idle ones. */
+  /** Returns the open transactions that have a start ts, including idle ones. */
   transactions(): OpenTxn[] {
     return this.slots
       .transactions()
@@ -159,7 +159,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return slot === undefined ? null : this.transactionIn(slot);
   }
 
-  /** Null unless the slot runs a transaction that has a start ts. */
+  /** Returns the slot's transaction, or null unless the slot runs one that has a start ts. */
   transactionIn(slot: Slot): OpenTxn | null {
     if (!slot.busy || slot.spec.op !== 'txn') return null;
     const { startTs, phase, mutations, startedUs: since } = workOf(slot);
@@ -169,15 +169,15 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return { client, request, name, startTs, says, mode, phase, keys: mutations.length, since };
   }
 
-  /** A named transaction is open, or has statements under way. */
+  /** True if a named transaction is open, or has statements in progress. */
   get hasNamedTxn(): boolean {
     return this.slots.transactions().some((slot) => scriptOf(slot) !== null);
   }
 
-  /** Null if this client does not run that transaction. */
+  /** Returns the replies that a transaction waits for, or null if this client does not run it. */
   awaitedByTransaction(startTs: Ts): AwaitedReply[] | null {
     const slot = this.slots.ofTransaction(startTs);
-    // An idle transaction may have a heartbeat under way, but that does not keep it from ending.
+    // An idle transaction may have a heartbeat in flight, but that does not keep it from ending.
     if (slot?.isIdle === true) return [];
     return slot === undefined ? null : this.awaited(slot);
   }
@@ -186,7 +186,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return this.tikv.pdMember;
   }
 
-  /** Some thread of a workload has not made its last move, and its load is not switched off. */
+  /** True if some workload has an unfinished thread and a load factor above 0. */
   get hasWorkLeft(): boolean {
     return this.workloads.some(({ active, times }) => active > 0 && times > 0);
   }
@@ -195,12 +195,12 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return this.workloads.reduce((sum, { threads, activeAdded }) => sum + threads + activeAdded, 0);
   }
 
-  /** The number of threads that it would have under this factor on its load. */
+  /** Returns the number of threads that the client would have under the load factor `times`. */
   threadsAt(times: number): number {
     return this.workloads.reduce((sum, each) => sum + each.threadsAt(isBurst(each.id) ? 1 : times), 0);
   }
 
-  /** How long those waited that were given up, and those that still wait. */
+  /** Returns the waiting times of the operations that were given up or are still outstanding. */
   unanswered(monotonicUs: number): QuantileSketch {
     const waits = this.givenUp.clone();
     for (const { invokedAtUs } of this.slots.busy()) waits.add(monotonicUs - invokedAtUs);
@@ -276,14 +276,14 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   }
 
   worked(): void {
-    // The client has no lanes.
+    // The client queues no CPU work.
   }
 
   disconnected(peer: ProcessId, ctx: ActorContext): void {
     this.tikv.disconnected(peer, this, ctx);
   }
 
-  /** One of the same kind that holds nothing yet. */
+  /** Returns a new client of the same class in its initial state, for `clone` and `afterCrash` to fill in. */
   protected blank(run: number, nextRequest: number): ClientActor {
     return new ClientActor({ ...this.options, workloads: [] }, run, nextRequest);
   }
@@ -302,14 +302,14 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return copy;
   }
 
-  /** Outstanding operations stay without an end: nobody knows. Request numbers go on, as unique ids would. */
+  /** Returns the restarted client. Outstanding operations never get an outcome. Request numbers continue, so they stay unique. */
   afterCrash(): ClientActor {
     const next = this.blank(this.run + 1, this.nextRequest);
     next.lastId = this.lastId;
     next.ddl = this.ddl.afterCrash();
     next.workloads = this.workloads.map((workload) => workload.anew(this.run + 1));
     for (const workload of next.workloads) if (isBurst(workload.id)) workload.active = 0;
-    // The threads begin anew; nobody knows what became of one-off operations.
+    // The threads start over. The outcomes of one-off operations stay unknown.
     next.slots = new Slots();
     next.workloads.forEach(({ threads }, owner) => next.slots.addThreads(owner, threads));
     return next;
@@ -322,7 +322,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     begin(this.slots.extendedTo(index, workload.threadsAt(workload.times)), workload, this, ctx);
   }
 
-  /** A burst keeps the rate that it was given. */
+  /** Applies a new load factor to the workloads. A burst keeps the rate that it was given. */
   private onLoad({ times }: ClientLoad, ctx: ActorContext): void {
     for (const [index, workload] of this.workloads.entries())
       if (!isBurst(workload.id) && workload.times !== times)
@@ -346,7 +346,10 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     }
   }
 
-  /** A workload that is closing finishes first, since one of its threads waits for that timestamp. */
+  /**
+   * Resumes a workload that is to continue past its plan. A closing workload must first get its final timestamp, since one of its threads
+   * waits for that.
+   */
   private resumeIfContinued(workload: Workload, ctx: ActorContext): void {
     if (!workload.continued || workload.stopped || workload.closing) return;
     if (workload.active === 0)
@@ -474,7 +477,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return this.nextRequest++;
   }
 
-  /* ---- what the TiKV client says -------------------------------------------------------------------- */
+  /* ---- callbacks of the TiKV client ----------------------------------------------------------------- */
 
   nextId(): number {
     return ++this.lastId;
@@ -536,12 +539,12 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     ctx.setTimer(us, timer);
   }
 
-  /* ---- time-outs ------------------------------------------------------------------------------------- */
+  /* ---- timeouts -------------------------------------------------------------------------------------- */
 
   private keepSweeping(ctx: ActorContext): void {
     if (this.sweeping) return;
     this.sweeping = true;
-    // A call to PD has a shorter timeout, and a sweep must see it in the second half of that.
+    // A call to PD has a shorter timeout, and a sweep must run in the second half of it.
     const everyUs = Math.min(this.client.rpcTimeoutUs / SWEEPS_PER_TIMEOUT, pdTimeoutUs(this.client) / 2);
     ctx.setTimer(Math.ceil(everyUs), SWEEP);
   }
@@ -554,8 +557,9 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   }
 
   /**
-   * TiDB keeps the safe point below its oldest running transaction (tidb: pkg/store/gcworker/gc_worker.go, calcSafePointByMinStartTS).
-   * It reports that all the time; here only one that has used up half of the life time is worth a message.
+   * Keeps the GC safe point below the oldest running transaction, as TiDB does (tidb: pkg/store/gcworker/gc_worker.go,
+   * calcSafePointByMinStartTS). TiDB reports that transaction continuously. To save messages, this client reports it only once it is half
+   * as old as the GC life time.
    */
   private holdGc(ctx: ActorContext): void {
     const beforeUs = ctx.monotonicUs() - (this.options.config.pd?.gcLifeTimeUs ?? Infinity) / 2;
@@ -568,7 +572,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     if (oldest !== TS_MAX) this.tikv.holdGc(oldest, this.client.rpcTimeoutUs, ctx);
   }
 
-  /* ---- parts ----------------------------------------------------------------------------------------- */
+  /* ---- helpers --------------------------------------------------------------------------------------- */
 
   private workload(slot: Slot): Workload {
     return must(this.workloads[slot.owner], 'workload');

@@ -2,7 +2,7 @@ import { US_PER_S } from '../../model/time.ts';
 import type { ClientBurst } from './msg.ts';
 import type { RangesSpec } from './workloads/ranges.ts';
 
-/** No document can give a workload such a name. */
+/** The prefix of a burst's workload id. No scenario document can give a workload such an id. */
 const ID_PREFIX = 'hot#';
 const THREADS = 16;
 
@@ -10,7 +10,7 @@ export function isBurst(workload: string): boolean {
   return workload.startsWith(ID_PREFIX);
 }
 
-/** The workload that makes a Region hot. `index` is its place among those of its client. */
+/** Returns the spec of the workload that makes a Region hot. `index` is its position among the client's workloads. */
 export function burstSpec(
   { prefix, perSecond, forUs }: ClientBurst,
   index: number,

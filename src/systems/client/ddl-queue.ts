@@ -6,22 +6,22 @@ import type { TxnWork } from '../tikv-client/txn/work.ts';
 import type { Ending } from './operation.ts';
 import type { TxnSpec } from './operations/txn-program.ts';
 
-/** A job has passed its states, and its row can be committed. */
+/** Fires when a DDL job has passed through its schema states, so that its row can be committed. */
 export interface JobTimer {
   readonly kind: 'client.job';
   readonly job: DdlJob;
 }
 
-/** How long a job takes before its last transaction (modelled). It stands for the states that no capture sees. */
+/** The range of time that a DDL job takes before its last transaction (modelled). It represents the schema states that no capture sees. */
 const STATES_MIN_US = 5_000;
 const STATES_MAX_US = 50_000;
 
-/** client-go's default. */
+/** The default lock TTL of client-go. */
 const LOCK_TTL_MS = 3_000;
 
 /**
- * The schema changes that were submitted and are not done, as TiDB's DDL owner runs them: one at a time for each table, and those of
- * different tables side by side. A job is tried until its row is committed, also after a crash.
+ * The queue of unfinished schema changes. Like TiDB's DDL owner, it runs one job at a time for each table, and the jobs of different tables
+ * concurrently. A job is retried until its row is committed, even after a crash.
  */
 export class DdlQueue {
   private running: readonly number[] = [];
@@ -71,7 +71,7 @@ export function transactionOf(job: DdlJob): TxnSpec {
   };
 }
 
-/** By name, since a new table may take the name that another one gives up. */
+/** True if two jobs involve the same table. Tables are compared by name, since a new table may take the name that another one frees. */
 function collide(a: DdlJob, b: DdlJob): boolean {
   return namesOf(a).some((name) => namesOf(b).includes(name));
 }

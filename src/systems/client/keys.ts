@@ -2,14 +2,14 @@ import { paddedValue } from '../../model/value.ts';
 
 const LETTERS = 26;
 const LOWER_A = 97;
-/** Coprime to 26: one thread's successive keys, and neighbouring threads, visit every letter equally often. */
+/** The strides are coprime to 26, so that one thread's successive keys, and neighbouring threads, use every letter equally often. */
 const KEY_STRIDE = 11;
 const THREAD_STRIDE = 7;
 
 /**
- * Key `i` of thread `thread`, e.g. `hc-t017k0042`. The first letter runs evenly over a … z (`7·thread + 11·i`
- * modulo 26) and the second advances once the first went round, so any set of Regions shares the load and keys of
- * all threads mix in every Region. Thread and number make it unique; the same for every seed.
+ * Returns key `i` of a thread, such as `hc-t017k0042`. The first letter cycles evenly through a … z (`7·thread + 11·i` modulo 26), and the
+ * second advances after each cycle. So any set of Regions shares the load, and every Region has keys of all threads. The thread and `i`
+ * make the key unique. It does not depend on the seed.
  */
 export function keyOf(thread: number, i: number): string {
   const first = (thread * THREAD_STRIDE + i * KEY_STRIDE) % LETTERS;
@@ -18,10 +18,10 @@ export function keyOf(thread: number, i: number): string {
   return `${letters}-t${String(thread).padStart(3, '0')}k${String(i).padStart(4, '0')}`;
 }
 
-/** The `n`-th value of `key`: `hc-t017k0042=2`, padded with dots to `bytes`. No two versions of a key are alike. */
+/** Returns the `n`-th value of `key`, such as `hc-t017k0042=2`, padded with dots to `bytes`. No two versions of a key are equal. */
 export function valueOf(key: string, n: number, bytes: number): string {
   return paddedValue(`${key}=${n}`, bytes);
 }
 
-/** Values of a thread are numbered from here in each run of the client process. */
+/** The size of the range of value numbers that a thread uses between two restarts of the client. */
 export const VALUES_PER_RUN = 1_000_000_000;

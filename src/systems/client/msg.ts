@@ -7,11 +7,11 @@ import type { Statement } from './operations/txn-program.ts';
 import type { OpSpec } from './slot.ts';
 import type { WorkloadSpec } from './workloads/index.ts';
 
-/** What a person asks the client to do once, from the pseudo process `console`. */
+/** Asks the client to run one operation for the user. The sender is the pseudo process `console`. */
 export interface ClientDo extends Message {
   readonly kind: 'client.do';
   readonly spec: OpSpec;
-  /** As it was typed: the answer names it. */
+  /** The command as the user typed it. The answer repeats it. */
   readonly typed: string;
 }
 
@@ -23,25 +23,25 @@ export interface ClientStatement extends Message {
   readonly typed: string;
 }
 
-/** The bank begins no more transactions, also after a restart: its cluster becomes the standby. */
+/** Stops the bank workload from starting transactions, even after a restart, because its cluster becomes the standby. */
 export interface ClientStop extends Message {
   readonly kind: 'client.stop';
 }
 
-/** These workloads go on for ever, also after a restart. A client without any begins `added`. */
+/** Makes `workloads` run indefinitely, even after a restart. A client that has no workload starts `added`. */
 export interface ClientContinue extends Message {
   readonly kind: 'client.continue';
   readonly workloads: readonly string[];
   readonly added: WorkloadSpec | null;
 }
 
-/** The workloads run at `times` their planned rate, also after a restart. */
+/** Makes the workloads run at `times` their planned rate, even after a restart. */
 export interface ClientLoad extends Message {
   readonly kind: 'client.load';
   readonly times: number;
 }
 
-/** Extra writes to a few keys with this prefix. A crash of the client ends them. */
+/** Starts a burst of extra writes to a few keys with `prefix`. A crash of the client ends the burst. */
 export interface ClientBurst extends Message {
   readonly kind: 'client.burst';
   readonly prefix: string;
@@ -49,23 +49,23 @@ export interface ClientBurst extends Message {
   readonly forUs: number;
 }
 
-/** A schema change, with its statement. */
+/** Submits a schema change, with its SQL statement. */
 export interface SubmitDdl extends Message {
   readonly kind: 'client.ddl';
   readonly job: DdlJob;
   readonly sql: string;
 }
 
-/** A person asks a reader for one key. */
+/** Asks a reader to read one key for the user. */
 export interface ReadOnce extends Message {
   readonly kind: 'client.read';
   readonly key: string;
-  /** The replica whose own answer is wanted; 0: the reader chooses. */
+  /** The store whose replica must serve the read, or 0 to let the reader choose. */
   readonly store: StoreId;
   readonly typed: string;
 }
 
-/** The reader keeps the change through a restart, as it would its configuration. */
+/** Changes a reader's read policy. The change survives a restart, as configuration would. */
 export interface SetReads extends Message {
   readonly kind: 'client.set-reads';
   readonly change: Partial<ReadPolicy>;

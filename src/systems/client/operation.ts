@@ -12,54 +12,57 @@ import type { Slot } from './slot.ts';
 export type { Ending };
 
 /**
- * What an operation may ask of the client's core. Region errors, lost answers, routes and waits are the core's
- * business; an operation sees answers, and calls that were given up.
+ * The services that the client offers to an operation. The client handles Region errors, lost responses, routing and backoff. An operation
+ * sees only responses, and calls that were given up.
  */
 export interface OperationHost {
   readonly process: ProcessId;
   readonly client: ClientConfig;
   readonly txn: TxnConfig | undefined;
   readonly rules: RuleSet;
-  /** Sends a call to the Region of its key; several may be under way. */
+  /** Sends a call to the Region of its key. Several calls may be in flight. */
   call(slot: Slot, spec: CallSpec, ctx: ActorContext): void;
-  /** Cancels the calls under way; the operation goes on. */
+  /** Cancels the calls in flight. The operation continues. */
   cancel(slot: Slot): void;
-  /** Another number for the trace: an operation on several keys is told as one for each. */
+  /** Allocates another request number, because the trace records an operation on several keys as one operation per key. */
   anotherRequest(): number;
-  /** Asks PD for a timestamp of its own; `onTs` follows. */
+  /** Requests a timestamp from PD, which is delivered to `onTs`. */
   askTs(slot: Slot, ctx: ActorContext): void;
-  /** `onWake` follows after so long, unless the operation has ended. */
+  /** Calls `onWake` after `us`, unless the operation has ended by then. */
   sleep(slot: Slot, us: number, ctx: ActorContext): void;
-  /** Another slot that goes on with the operation's work, with a deadline of its own. Nobody waits for it, and it is not counted. */
+  /**
+   * Returns another slot, with its own deadline, that continues the operation's work in the background. Nothing waits for it, and it is not
+   * counted as an operation.
+   */
   background(slot: Slot, ctx: ActorContext): Slot;
-  /** The operation is over; calls still under way are forgotten. */
+  /** Ends the operation, and discards its calls in flight. */
   end(slot: Slot, how: Ending, ctx: ActorContext): void;
-  /** What the console tells the person who typed it; nothing for a workload. Before `end`. */
+  /** Shows the result in the console if the user typed the operation. Must be called before `end`. */
   tell(slot: Slot, answer: Answered, ctx: ActorContext): void;
 }
 
 /**
- * A kind of operation: its course from the first call to the end, without state of its own. What it must remember
- * is `slot.work`. It traces how it began and ended, in its own words.
+ * The stateless logic of one kind of operation, from its first call to its end. An operation keeps its state in `slot.work`. Each kind
+ * traces its own start and end events.
  */
 export interface OperationKind {
-  /** What it writes; null for a read. */
+  /** Returns the type and key of the operation's write, or null for a read. */
   writeOf(slot: Slot): { readonly op: WriteOp; readonly key: string } | null;
-  /** The user key that it waits for, null for a timestamp. Absent: the key of its oldest call. */
+  /** Returns the user key that the operation waits for, or null if it waits for a timestamp. The default is the key of its oldest call. */
   awaitedKey?(slot: Slot): string | null;
   begin(slot: Slot, host: OperationHost, ctx: ActorContext): void;
   onAnswer(slot: Slot, call: Call, answer: Answer, host: OperationHost, ctx: ActorContext): void;
   /**
-   * A call will not be answered any more: its time is over, or (`pinned`) its store refused. `error` says why;
-   * `slot.undetermined` whether an attempt may have been carried out.
+   * Handles a call that was given up, because its deadline passed or the store that it was `pinned` to rejected it. `error` is the reason,
+   * and `slot.undetermined` is true if an attempt may have been executed.
    */
   onGaveUp(slot: Slot, call: Call, error: ClientFailure, host: OperationHost, ctx: ActorContext): void;
-  /** Its keys turned out to be in several Regions: it was not sent. `range` is that of its first key. */
+  /** Handles a call that was not sent because its keys are in several Regions. `range` is the range of the first key's Region. */
   onScattered?(slot: Slot, call: Call, range: KeyRange, host: OperationHost, ctx: ActorContext): void;
   onTs?(slot: Slot, ts: Ts, host: OperationHost, ctx: ActorContext): void;
   onWake?(slot: Slot, host: OperationHost, ctx: ActorContext): void;
-  /** PD had no timestamp before the deadline. */
+  /** Handles the case that PD returned no timestamp before the deadline. */
   onNoTs?(slot: Slot, error: ClientFailure, host: OperationHost, ctx: ActorContext): void;
-  /** Without it lost answers are followed by another attempt. True: the second attempt would not be the same operation. */
+  /** True if a call must not be retried after a lost response, because a second attempt would not be the same operation. */
   readonly onceOnly?: boolean;
 }

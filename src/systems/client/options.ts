@@ -5,24 +5,25 @@ import type { WorkloadSpec } from './workloads/index.ts';
 
 export interface ClientOptions {
   readonly process: ProcessId;
-  /** The PD of the cluster it writes to. */
+  /** The PD of the cluster that the client writes to. */
   readonly pd: ProcessId;
-  /** All its members, where there are more than `pd`. */
+  /** All members of that PD, if there is more than one. */
   readonly pdMembers?: readonly ProcessId[];
-  /** Without `pd` it does not hold garbage collection back, and without `txn` it runs no pessimistic transaction. */
+  /** The settings. Without `pd` the client does not hold back garbage collection, and without `txn` it runs no pessimistic transaction. */
   readonly config: Pick<SystemConfig, 'client'> & Partial<Pick<SystemConfig, 'pd' | 'txn'>>;
   readonly rules: RuleSet;
   readonly workloads: readonly WorkloadSpec[];
   /**
-   * Every client numbers its threads from 0, so clients share the keys that are named after threads. Compare-and-swap is not atomic
-   * beside plain puts, so this moves the keys of locks past those of other clients.
+   * An offset to the thread numbers of `locks` workloads. Every client numbers its threads from 0, so clients share the keys that are named
+   * after threads. Compare-and-swap is not atomic with respect to plain puts, so the offset keeps lock keys apart from the keys of other
+   * clients.
    */
   readonly lockThreadOffset?: number;
-  /** Of a document with `cluster.tables`. */
+  /** The initial tables, if the scenario document has `cluster.tables`. */
   readonly tables?: readonly Table[];
 }
 
-/** What operations came to, one-off ones included, since the client started. */
+/** The counts of operations by outcome since the client started, including one-off operations. */
 export interface ClientTotals {
   readonly issued: number;
   readonly acked: number;

@@ -1,9 +1,9 @@
-/** Owner index of operations typed at the console. */
+/** The `owner` of a slot that belongs to no workload, such as that of an operation typed at the console. */
 export const ONE_OFF = -1;
 
 /**
- * What a thread is asked to do, by a workload or by a person: frozen plain data. `op` names the kind of operation
- * (`operations/index.ts`); the other fields are that kind's own.
+ * An operation that a workload or the user asks for, as immutable plain data. `op` names the kind of operation (`operations/index.ts`), and
+ * the other fields depend on that kind.
  */
 export interface OpSpec {
   readonly op: string;
@@ -16,36 +16,37 @@ export class Slot {
   readonly index: number;
   /** Index of the workload, or ONE_OFF. */
   readonly owner: number;
-  /** Thread within the workload. */
+  /** The thread's number within its workload. */
   readonly thread: number;
-  /** Name of its random stream; '' until it first draws. */
+  /** The name of the thread's random stream, or '' before its first draw. */
   stream = '';
-  /** Operations made so far, and when the last one was due. */
+  /** The number of operations that the thread has started. */
   made = 0;
+  /** The time at which the thread's latest operation was or is due. */
   dueUs = 0;
-  /** The thread has made its last move. */
+  /** True if the thread has finished its workload. */
   isDone = false;
-  /** The thread waits for the timer of its next move. */
+  /** True if the thread waits for the timer of its next operation. */
   isResting = false;
 
   busy = false;
-  /** Its operation is open, and waits for nothing but the application's next statement. */
+  /** True if the operation is open, and waits only for the application's next statement. */
   isIdle = false;
-  /** It tidies up after an operation that has ended. Such a slot is not busy. */
+  /** True if the slot cleans up after an operation that has ended. Such a slot is not `busy`. */
   isBackground = false;
   spec: OpSpec = NOTHING;
-  /** How far the operation is: its kind's own record, replaced and never changed. */
+  /** The operation's state, whose type depends on its kind. It is replaced, never mutated. */
   work: object | null = null;
   /** The operation's number in the trace, unique in the run. */
   request = 0;
   invokedAtUs = 0;
-  /** Given up after this moment; Infinity: never. */
+  /** The time after which the operation is given up, or Infinity for never. */
   deadlineUs = Infinity;
-  /** Some attempt of some call may have been carried out without an answer. */
+  /** True if an attempt of one of the operation's calls may have been executed without a response. */
   undetermined = false;
-  /** What a person typed; '' for a workload's operation. */
+  /** The command that the user typed, or '' for a workload's operation. */
   typed = '';
-  /** Its calls that are not answered, by id. */
+  /** The ids of the operation's outstanding calls. */
   calls: number[] = [];
 
   constructor(index: number, owner: number, thread: number) {

@@ -2,32 +2,32 @@ import { must } from '../../base/assert.ts';
 import type { Ts } from '../../model/ts.ts';
 import { ONE_OFF, Slot } from './slot.ts';
 
-/** All threads of a client, and the slots of its one-off operations, which are used again. */
+/** The slots of a client: one for each thread, and a reusable pool for one-off operations. */
 export class Slots {
   private slots: Slot[] = [];
-  /** One-off slots without an operation. */
+  /** The indexes of the unused one-off slots. */
   private free: number[] = [];
 
   get(index: number): Slot {
     return must(this.slots[index], 'slot');
   }
 
-  /** The threads of a workload, in their order. */
+  /** Returns the threads of a workload, in order. */
   ofWorkload(owner: number): readonly Slot[] {
     return this.slots.filter((slot) => slot.owner === owner);
   }
 
-  /** Those that wait for the cluster. */
+  /** Returns the slots that wait for the cluster. */
   busy(): readonly Slot[] {
     return this.slots.filter((slot) => slot.busy && !slot.isIdle);
   }
 
-  /** Those with a transaction, also an idle one. */
+  /** Returns the slots with an open transaction, including idle ones. */
   transactions(): readonly Slot[] {
     return this.slots.filter((slot) => slot.busy && slot.spec.op === 'txn');
   }
 
-  /** The slot that runs a transaction, or tidies up after it. */
+  /** Returns the slot that runs a transaction, or cleans up after it. */
   ofTransaction(startTs: Ts): Slot | undefined {
     return this.slots.find(
       ({ busy, isBackground, work }) =>
@@ -41,7 +41,7 @@ export class Slots {
     }
   }
 
-  /** Returns at least `threads` threads of a workload. Those that it lacked are done, until they are resumed. */
+  /** Returns a workload's threads, after extending them to at least `threads`. New threads count as done until they are resumed. */
   extendedTo(owner: number, threads: number): readonly Slot[] {
     for (let thread = this.ofWorkload(owner).length; thread < threads; thread++)
       this.slots.push(Object.assign(new Slot(this.slots.length, owner, thread), { isDone: true }));

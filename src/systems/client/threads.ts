@@ -4,22 +4,22 @@ import type { ActorContext } from '../../sim/actor.ts';
 import type { OpSpec, Slot } from './slot.ts';
 import type { Workload } from './workload.ts';
 
-/** What the threads of a workload need of their client. */
+/** The client's services to the threads of a workload. */
 export interface ThreadHost {
   begin(slot: Slot, spec: OpSpec, typed: string, ctx: ActorContext): void;
   askTs(slot: Slot, ctx: ActorContext): void;
 }
 
 export type ThreadTimer =
-  /** All threads have met, and the pause is over. */
+  /** Fires when all threads have reached the workload's barrier, and the pause after it is over. */
   | { readonly kind: 'client.phase'; readonly workload: number }
-  /** A thread's next operation is due, unless its workload's factor has had more `changes` since. */
+  /** Fires when a thread's next operation is due. It is ignored if the load factor has changed since, which `changes` detects. */
   | { readonly kind: 'client.next'; readonly slot: number; readonly changes: number };
 
-/** How often an idle thread looks whether its workload is prepared, or over. */
+/** The interval at which an idle thread checks whether its workload is prepared, or has ended. */
 const IDLE_US = 100 * US_PER_MS;
 
-/** The thread's next move. */
+/** Runs a thread's next step. */
 export function step(slot: Slot, workload: Workload, host: ThreadHost, ctx: ActorContext): void {
   slot.isResting = false;
   const move = workload.moveOf(slot.thread, slot.made, ctx.monotonicUs(), () => rngOf(slot, workload, ctx));
@@ -44,7 +44,7 @@ export function step(slot: Slot, workload: Workload, host: ThreadHost, ctx: Acto
       if (slot.thread >= workload.threads) workload.activeAdded--;
       workload.active--;
       if (workload.active > 0) return;
-      // A timestamp above all that it wrote: whoever compares later knows where it ended.
+      // Fetch a timestamp above all writes of the workload, so that later comparisons know where it ended.
       workload.closing = true;
       slot.deadlineUs = Infinity;
       host.askTs(slot, ctx);
@@ -52,7 +52,7 @@ export function step(slot: Slot, workload: Workload, host: ThreadHost, ctx: Acto
   }
 }
 
-/** After an operation (or at the start): acts at once, or when it is due. */
+/** Schedules a thread's next step, after an operation or at the start. A step that is already due runs at once. */
 export function rest(slot: Slot, workload: Workload, host: ThreadHost, ctx: ActorContext): void {
   const now = ctx.monotonicUs();
   slot.dueUs = workload.nextDueUs(slot.dueUs, now, () => rngOf(slot, workload, ctx));
@@ -66,7 +66,7 @@ function sleep(slot: Slot, { changes }: Workload, us: number, ctx: ActorContext)
   ctx.setTimer(us, timer);
 }
 
-/** Starts a workload's own threads, and those that its factor adds. */
+/** Starts a workload's configured threads, and those that its load factor adds. */
 export function begin(slots: readonly Slot[], workload: Workload, host: ThreadHost, ctx: ActorContext): void {
   workload.hasBegun = true;
   for (const slot of slots.slice(0, workload.threads)) {
@@ -77,7 +77,7 @@ export function begin(slots: readonly Slot[], workload: Workload, host: ThreadHo
   startAdded(slots, workload, host, ctx);
 }
 
-/** Sets a workload's factor. It holds at once: resting threads draw their pauses again. */
+/** Sets a workload's load factor. It takes effect at once, because pausing threads draw their pauses again. */
 export function setFactor(
   times: number,
   slots: readonly Slot[],
@@ -98,7 +98,7 @@ function startAdded(slots: readonly Slot[], workload: Workload, host: ThreadHost
   if (workload.active > workload.activeAdded) resume(slots.slice(workload.threads), workload, host, ctx);
 }
 
-/** Starts the threads again that have made their last move, as far as the workload's factor needs them. */
+/** Restarts finished threads, as many as the workload's load factor needs. */
 export function resume(
   slots: readonly Slot[],
   workload: Workload,

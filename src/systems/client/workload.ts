@@ -9,48 +9,49 @@ import { exponential } from '../../sim/exponential.ts';
 import type { Ending } from './operation.ts';
 import type { OpSpec } from './slot.ts';
 
-/** What every workload's spec has: the same shape as in a scenario document. */
+/** The fields that all workload specs share, in the same shape as in a scenario document. */
 export interface WorkloadBase {
   readonly kind: string;
   readonly id: string;
   readonly threads: number;
   readonly startAtUs: number;
-  /** 0 or absent: never. */
+  /** The time at which the workload ends. If 0 or absent, it has no end time. */
   readonly endAtUs?: number;
   /** The mean pause of a thread. */
   readonly thinkUs?: number;
 }
 
 /**
- * A higher load shortens a thread's pauses down to these, and adds threads for the rest of its factor. A pause that begins with the answer
- * must stay far above the latency, or the rate would fall short. Arrivals go on during an operation, so they may be closer.
+ * The shortest mean pauses of a thread. A higher load factor shortens pauses down to these, and then adds threads. A pause that starts at
+ * the response must stay far above the latency, or the rate would fall short. A gap between arrivals overlaps the operation, so it may be
+ * shorter.
  */
 const PAUSE_MIN_US = 200 * US_PER_MS;
 const ARRIVAL_GAP_MIN_US = 10 * US_PER_MS;
 
-/** What a thread does next. */
+/** The next step of a thread. */
 export type Move =
   | { readonly type: 'op'; readonly op: OpSpec }
-  /** Waits until all threads have come here, and then for `meetingUs`. */
+  /** A barrier: the thread waits until all threads have reached it, and then for `meetingUs`. */
   | { readonly type: 'meet' }
   | { readonly type: 'done' };
 
 export const MEET: Move = { type: 'meet' };
 export const DONE: Move = { type: 'done' };
-/** The thread does nothing, and asks again a little later. */
+/** The step of a thread that does nothing now, and checks again a little later. */
 const IDLE = { type: 'idle' } as const;
 
-/** Where a workload stands among those of its client. */
+/** The context that a workload gets from its client. */
 export interface WorkloadPlace {
-  /** Number of its first thread among all threads of the client: keys of its workloads never collide. */
+  /** The number of the workload's first thread among all threads of the client, so that the keys of different workloads never collide. */
   readonly firstThread: number;
-  /** Restarts of the client process so far: what it writes again has new values. */
+  /** The number of restarts of the client so far, so that writes repeated after a restart have new values. */
   readonly run: number;
   /** The tables that the run began with; absent in a document without any. */
   readonly tables?: readonly Table[] | undefined;
 }
 
-/** One workload of a client: its plan (each kind's own), its counters, and how far its threads are together. */
+/** The base class of workloads. It keeps the counters and the shared state of the threads; each subclass supplies the operations. */
 export abstract class Workload {
   readonly id: string;
   readonly threads: number;
@@ -61,22 +62,24 @@ export abstract class Workload {
   failed = 0;
   unknown = 0;
   inFlight = 0;
-  /** Threads that are not done. */
+  /** The number of threads that have not finished. */
   active: number;
-  /** Threads waiting for the others; they may go on once `released`. */
+  /** The number of threads that wait at the barrier. */
   meeting = 0;
+  /** True once the threads may continue past the barrier. */
   released = false;
-  /** All threads are done: the timestamp that closes the workload is asked for, then traced. */
+  /** True while all threads have finished and the workload waits for its final timestamp, which it then traces. */
   closing = false;
-  /** An operator has ended it before its time. */
+  /** True if an operator has stopped the workload early. */
   stopped = false;
-  /** It goes on past the end of its plan. */
+  /** True if the workload continues past the end of its plan. */
   continued = false;
-  /** The factor on its rate (`setLoad`), and how often that has changed. */
+  /** The load factor, which multiplies the workload's rate (`setLoad`). */
   times = 1;
+  /** The number of times that the load factor has changed. */
   changes = 0;
   hasBegun = false;
-  /** Those of the active threads that the factor has added. They are numbered from `threads` on. */
+  /** The number of active threads that the load factor has added. They are numbered from `threads` on. */
   activeAdded = 0;
   private readonly plan: WorkloadBase;
 
@@ -90,33 +93,33 @@ export abstract class Workload {
     this.active = spec.threads;
   }
 
-  /** Planned operations, 0 when endless. */
+  /** The number of planned operations, or 0 if there is no limit. */
   abstract readonly total: number;
   abstract readonly says: WorkloadStatement;
-  /** True: its operations are tried until they succeed. */
+  /** True if operations have no deadline, and are retried until they succeed. */
   get patient(): boolean {
     return false;
   }
 
-  /** True: threads begin spread over time, as arrivals would; false: all at once. */
+  /** True if the threads start at random times, as arrivals would. False if all start at once. */
   get spread(): boolean {
     return false;
   }
 
-  /** True: until its threads meet, they only load data. */
+  /** True if the threads only load data until they reach the barrier. */
   get loadsFirst(): boolean {
     return false;
   }
 
-  /** Pause after all threads have met. */
+  /** The pause after all threads have reached the barrier. */
   get meetingUs(): number {
     return 0;
   }
 
-  /** The next move of thread `thread` (from 0), which has made `made` operations. */
+  /** Returns the next step of `thread` (from 0), which has started `made` operations so far. */
   abstract next(thread: number, made: number, nowUs: number, rng: () => Rng): Move;
 
-  /** Like `next`, but a thread that the factor does not need is idle or done. */
+  /** Returns the next step like `next`, except that a thread that the load factor does not need is idle or done. */
   moveOf(thread: number, made: number, nowUs: number, rng: () => Rng): Move | typeof IDLE {
     const isAdded = thread >= this.threads;
     if ((isAdded || this.times === 0) && !this.mustGoOn(thread)) {
@@ -127,20 +130,22 @@ export abstract class Workload {
     return this.next(thread, made, nowUs, rng);
   }
 
-  /** When a thread whose last operation was due at `dueUs` acts again. An arrival that found its thread busy is due at once. */
+  /**
+   * Returns the time of a thread's next operation, if its last was due at `dueUs`. An arrival that found the thread busy is due at once.
+   */
   nextDueUs(dueUs: number, nowUs: number, rng: () => Rng): number {
     if (this.plannedPauseUs === 0) return nowUs;
     return Math.max(nowUs, (this.hasArrivals ? dueUs : nowUs) + exponential(rng(), this.pauseUs));
   }
 
-  /** The number of its threads under a factor: a multiple of `threads`. */
+  /** Returns the number of threads under the load factor `times`. It is a multiple of `threads`. */
   threadsAt(times: number): number {
     const leastUs = this.hasArrivals ? ARRIVAL_GAP_MIN_US : PAUSE_MIN_US;
     const shorterMax = Math.max(1, Math.floor(this.plannedPauseUs / leastUs));
     return this.threads * Math.max(1, Math.ceil(times / shorterMax));
   }
 
-  /** The mean pause of a thread under the present factor. */
+  /** The mean pause of a thread under the current load factor. */
   protected get pauseUs(): number {
     const { times, plannedPauseUs } = this;
     if (times <= 1) return plannedPauseUs;
@@ -151,37 +156,40 @@ export abstract class Workload {
     return this.plan.thinkUs ?? 0;
   }
 
-  /** True: a pause counts from when the last operation was due. False: from its answer. */
+  /** True if a pause counts from the time when the last operation was due, false if from its response. */
   protected get hasArrivals(): boolean {
     return false;
   }
 
-  /** False while its own threads write the data that the others need. */
+  /** True once the configured threads have written the data that added threads need. */
   protected get isPrepared(): boolean {
     return true;
   }
 
-  /** True if the thread is in the middle of something that a lower load must not interrupt. */
+  /** True if the thread is in the middle of work that a lower load factor must not interrupt. */
   protected mustGoOn(_thread: number): boolean {
     return false;
   }
 
-  /** An added thread works like one of the workload's own, but on keys of its own: `copy` counts from 1, and is 0 for that own thread. */
+  /**
+   * Returns the configured thread (`own`) that a thread imitates, and its `copy` number, which gives it separate keys. `copy` is 0 for the
+   * configured thread itself.
+   */
   protected originOf(thread: number): { readonly own: number; readonly copy: number } {
     return { own: thread % this.threads, copy: Math.floor(thread / this.threads) };
   }
 
-  /** An operation of it ended; `result` is what its kind left in `slot.work`. */
+  /** Handles the end of an operation. `result` is its final `slot.work`. */
   onEnded(_thread: number, _op: OpSpec, _how: Ending, _result: object | null): void {
-    // Most plans do not depend on how operations end.
+    // Most workloads do not depend on the outcomes of their operations.
   }
 
-  /** `endAtUs` is 0 for a plan without an end. */
+  /** True if the workload was stopped, or has reached `endAtUs` and is not continued. An `endAtUs` of 0 means no end. */
   protected isOver(endAtUs: number, nowUs: number): boolean {
     return this.stopped || (!this.continued && endAtUs > 0 && nowUs >= endAtUs);
   }
 
-  /** A fresh one of the same plan; `clone` fills in the counters. */
+  /** Returns a new workload with the same spec, in its initial state. `clone` fills in the counters. */
   protected abstract fresh(place: WorkloadPlace): Workload;
 
   clone(): Workload {
@@ -204,7 +212,7 @@ export abstract class Workload {
     return copy;
   }
 
-  /** What a restarted client begins with. */
+  /** Returns the workload that a restarted client begins with. */
   anew(run: number): Workload {
     const next = this.fresh({ ...this.place, run });
     next.stopped = this.stopped;

@@ -18,7 +18,7 @@ const COUNTER: WorkloadSpec = {
   valueBytes: 20,
 };
 
-/** Stores that answer everything at once: what was written, in order. */
+/** Plays stores that respond at once. Returns the log of their operations, in order. */
 function serve(b: Bench, untilUs: number): { op: string; key: string; value: string | null }[] {
   const log: { op: string; key: string; value: string | null }[] = [];
   const data = new Map<string, string | null>();

@@ -2,19 +2,19 @@ import { must } from '../../base/assert.ts';
 import type { Rng } from '../../base/rng.ts';
 
 /**
- * YCSB's choice of records (`ScrambledZipfianGenerator`), without powers and logarithms: those differ in the last bit
- * between engines. Weights 1/i^0.99 are made with `+ − × ÷` alone, which every engine rounds alike, and summed into a
- * table of whole numbers that draws are looked up in.
+ * YCSB's choice of records (`ScrambledZipfianGenerator`), without powers and logarithms, whose last bit differs between JavaScript engines.
+ * The weights 1/i^0.99 are computed with `+ − × ÷` alone, which every engine rounds alike. Draws are looked up in a table of their
+ * cumulative sums, as integers.
  */
 
-/** Draws are whole numbers below this. */
+/** The exclusive upper bound of a random draw, which is an integer. */
 const SCALE = 1_073_741_824;
 /** Σ 1/i^0.99 over the 10¹⁰ ranks that YCSB's scrambled generator draws from. */
 const ZETA_OF_ALL_RANKS = 26.46902820178302;
-/** Ranks looked up one by one; all later ones are so rare that their hashes spread them evenly. */
+/** The number of ranks in the table. Later ranks are so rare that their hashes spread them evenly. */
 const RANKS = 10_000;
 
-/** `table[i]` is the weight of ranks 0 … i together, in units of 1/SCALE of `of`. */
+/** Returns a table whose entry `i` is the total weight of ranks 0 … i. `SCALE` represents the weight `of`, or that of all ranks if null. */
 function cumulative(ranks: number, of: number | null): Int32Array {
   const sums = new Float64Array(ranks);
   let sum = 0;
@@ -28,7 +28,7 @@ function cumulative(ranks: number, of: number | null): Int32Array {
   return Int32Array.from(sums, (each) => Math.floor((each / whole) * SCALE));
 }
 
-/** `x^(1/100)` by Newton's method from a guess below it: 1/i^0.99 is this, divided by i. */
+/** Returns `x^(1/100)`, by Newton's method from a guess below it. The weight 1/i^0.99 is that root of i, divided by i. */
 function hundredthRoot(x: number, guess: number): number {
   let y = guess;
   for (let step = 0; step < 8; step++) {
@@ -50,7 +50,7 @@ function ninetyNinth(y: number): number {
   return y48 * y48 * y3;
 }
 
-/** First position whose entry is above `draw`. */
+/** Returns the index of the first entry above `draw`. */
 function find(table: Int32Array, end: number, draw: number): number {
   let low = 0;
   let high = end - 1;
@@ -62,7 +62,9 @@ function find(table: Int32Array, end: number, draw: number): number {
   return low;
 }
 
-/** Popular records scattered over all of them by a hash: the hottest gets 3.78 % of the draws, however many there are. */
+/**
+ * A Zipfian distribution whose popular records are scattered by a hash. The hottest gets 3.78 % of the draws, for any number of records.
+ */
 export class ScrambledZipfian {
   private readonly table = cumulative(RANKS, ZETA_OF_ALL_RANKS);
   private readonly records: number;
@@ -71,7 +73,7 @@ export class ScrambledZipfian {
     this.records = records;
   }
 
-  /** A record's number; two draws, always. */
+  /** Returns a random record number. It always consumes two random draws. */
   next(rng: Rng): number {
     const draw = rng.below(SCALE);
     const other = rng.below(this.records);
@@ -80,7 +82,7 @@ export class ScrambledZipfian {
   }
 }
 
-/** Records written last are the most popular (workload D). */
+/** A distribution in which the most recently inserted records are the most popular (workload D). */
 export class SkewedLatest {
   private readonly table: Int32Array;
 
@@ -88,7 +90,7 @@ export class SkewedLatest {
     this.table = cumulative(recordsMax, null);
   }
 
-  /** A record's number among the first `count`. */
+  /** Returns a random record number below `count`. */
   next(count: number, rng: Rng): number {
     const ranks = Math.min(count, this.table.length);
     const draw = rng.below(must(this.table[ranks - 1], 'weight'));
@@ -98,7 +100,7 @@ export class SkewedLatest {
 
 const TWO32 = 4_294_967_296;
 
-/** A whole number of 63 bits, as two parts. */
+/** A 63-bit integer, stored as its high and low words. */
 export class Hash63 {
   private readonly high: number;
   private readonly low: number;
@@ -108,7 +110,7 @@ export class Hash63 {
     this.low = low;
   }
 
-  /** Exact for `n` up to 2²⁰. */
+  /** Returns the hash modulo `n`. The result is exact for `n` up to 2²⁰. */
   modulo(n: number): number {
     return ((this.high % n) * (TWO32 % n) + this.low) % n;
   }
@@ -126,7 +128,7 @@ export class Hash63 {
   }
 }
 
-/** FNV-1a of the eight bytes of `value`, lowest first, without its sign: YCSB's `fnvhash64`. */
+/** Returns YCSB's `fnvhash64`: the absolute value of the FNV-1a hash of the eight bytes of `value`, lowest first. */
 export function hashOf(value: number): Hash63 {
   let high = 0xcbf29ce4;
   let low = 0x84222325;
@@ -134,7 +136,7 @@ export function hashOf(value: number): Hash63 {
   for (let i = 0; i < 8; i++) {
     low = (low ^ (rest & 0xff)) >>> 0;
     rest = Math.floor(rest / 256);
-    // × (2⁴⁰ + 435) modulo 2⁶⁴
+    // Multiply by the FNV prime, 2⁴⁰ + 435, modulo 2⁶⁴.
     const product = low * 435;
     high = (high * 435 + Math.floor(product / TWO32) + ((low << 8) >>> 0)) % TWO32;
     low = product % TWO32;

@@ -12,12 +12,12 @@ import type { Ending, OperationHost, OperationKind } from '../operation.ts';
 import type { OpSpec, Slot } from '../slot.ts';
 import { rawPair } from './single.ts';
 
-/** Puts, reads or deletes of several keys. A key may be named twice: of two puts the later one stays. */
+/** A batch of puts, gets or deletes. A key may occur twice, and then the later put wins. */
 export interface BatchSpec extends OpSpec {
   readonly op: 'batchPut' | 'batchGet' | 'batchDelete';
-  /** `value` null unless it is a put. */
+  /** The keys and their values. `value` is null except in a put. */
   readonly items: readonly BatchItem[];
-  /** Of puts: seconds they shall live; absent: for ever. */
+  /** The TTL of the puts, in seconds. If absent, they never expire. */
   readonly ttlS?: number;
 }
 
@@ -26,16 +26,17 @@ export interface BatchItem {
   readonly value: string | null;
 }
 
-/** How far it is. Calls name items by their place in the spec, in `tags`. */
+/** The progress of a batch. Items are identified by their index in the spec. */
 interface BatchWork {
-  /** Of each item its number in the trace; 0: a later item has the same key, and stands for it. */
+  /** By item, its request number in the trace, or 0 if a later item with the same key supersedes it. */
   readonly requests: readonly number[];
-  /** Of each call under way, in the order they were made: which items it carries. `tag` is its place. */
+  /** The items of each call, in the order in which the calls were made. A call's `tag` is its index here. */
   readonly parts: readonly (readonly number[])[];
   readonly left: number;
   readonly answered: number;
-  /** How its worst part went, and why; null while none has failed. */
+  /** The worst outcome of any call so far. */
   readonly how: Ending;
+  /** The error of the last call that was given up, or null if there is none. */
   readonly error: ClientFailure | null;
   readonly found: readonly (RawFound | null)[];
 }
@@ -44,8 +45,8 @@ const REQUEST_BYTES = 64;
 const TOLD_MAX = 12;
 
 /**
- * One request for each Region (client-go, rawkv: batches are grouped by Region). Not atomic: of a batch over several
- * Regions a part may be written and another not. The history tells it as one operation for each key.
+ * A batch operation, which sends one request per Region (client-go, rawkv: batches are grouped by Region). It is not atomic: one Region's
+ * part may be written and another's not. The history records it as one operation per key.
  *
  *     all items in one call ─▶ route of the first key ─▶ all inside? ── yes ─▶ sent ─▶ answer, or given up
  *            ▲                                                │ no
@@ -145,7 +146,7 @@ export const batch: OperationKind = {
   },
 };
 
-/** What the history calls each key's part of it. */
+/** By kind of batch, the operation that the history records for each key. */
 const OPS = { batchPut: 'put', batchGet: 'get', batchDelete: 'delete' } as const;
 
 function send(slot: Slot, part: readonly number[], host: OperationHost, ctx: ActorContext): void {
@@ -165,7 +166,7 @@ function send(slot: Slot, part: readonly number[], host: OperationHost, ctx: Act
   host.call(slot, { encodedKey, keys, body, readOnly: op === 'batchGet', tag, pinned: 0 }, ctx);
 }
 
-/** Ends it when nothing is left. */
+/** Ends the batch if no item is outstanding. */
 function finish(slot: Slot, host: OperationHost, ctx: ActorContext): void {
   const { op, items } = specOf(slot);
   const { left, how, error, answered, parts } = workOf(slot);
@@ -189,7 +190,7 @@ function foundAnswer(slot: Slot): Answered {
   return ['answer.all-read', rows, Math.max(0, items.length - TOLD_MAX)];
 }
 
-/** Parts that were scattered again were never sent: only those whose items no later part has. */
+/** Counts the calls that were sent. A part that was split by Region was never sent, and its items recur in later parts. */
 function callsOf(parts: BatchWork['parts']): number {
   return parts.filter((part, index) => !parts.slice(index + 1).some((later) => later[0] === part[0])).length;
 }

@@ -13,13 +13,13 @@ import type { OpSpec, Slot } from '../slot.ts';
 export interface CasSpec extends OpSpec {
   readonly op: 'cas';
   readonly key: string;
-  /** Null: the key must hold nothing. */
+  /** The value that the key must have, or null if the key must not exist. */
   readonly expected: string | null;
   readonly value: string;
   readonly store?: StoreId;
 }
 
-/** How it went, for workloads. */
+/** The result of a compare-and-swap, for workloads. */
 export interface CasResult {
   readonly swapped: boolean;
   readonly previous: string | null;
@@ -28,8 +28,8 @@ export interface CasResult {
 const REQUEST_BYTES = 72;
 
 /**
- * A lost answer is its end (R-CAS-ONCE): a second attempt could find the value of the first and would then deny that it swapped.
- * `slot.work` is a {@link CasResult} once it was answered.
+ * The compare-and-swap operation. It is not retried after a lost response (R-CAS-ONCE): a second attempt could find the value of the first,
+ * and would then report that it did not swap. After the response, `slot.work` is a {@link CasResult}.
  */
 export const cas: OperationKind = {
   writeOf: (slot) => ({ op: 'cas', key: (slot.spec as CasSpec).key }),

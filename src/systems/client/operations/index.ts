@@ -7,7 +7,7 @@ import { scan } from './scan.ts';
 import { single } from './single.ts';
 import { txn } from './txn.ts';
 
-/** Every kind of operation there is: one file, and here its names. */
+/** The kinds of operation, by name. Each kind has its own file. */
 const OPERATIONS: Readonly<Record<string, OperationKind>> = {
   put: single,
   get: single,

@@ -13,10 +13,10 @@ import type { Script, Statement, TxnSpec } from './txn-program.ts';
  *     BEGIN ─▶ idle ⇄ UPDATE
  *               └──▶ COMMIT, ROLLBACK, or an error ─▶ the statements left in its queue are skipped
  *
- * Each statement counts as a write of its own, with a deadline of its own.
+ * Each statement counts as a separate write, with its own deadline.
  */
 
-/** client-go's, for one that is optimistic. */
+/** The lock TTL of an optimistic transaction in client-go. */
 const LOCK_TTL_MS = 3_000;
 
 export function namedTxn(name: string, mode: TxnMode): TxnSpec {
@@ -27,7 +27,7 @@ export function namedTxn(name: string, mode: TxnMode): TxnSpec {
   };
 }
 
-/** Null for any other operation. */
+/** Returns the script of a named transaction, or null for any other operation. */
 export function scriptOf({ spec }: Slot): Script | null {
   const { program } = spec as Partial<TxnSpec>;
   return program?.type === 'script' ? program : null;
@@ -42,7 +42,7 @@ export function enqueue(slot: Slot, statement: Statement, typed: string): void {
   change(slot, { queue: [...(scriptOf(slot)?.queue ?? []), { statement, typed }] });
 }
 
-/** Adds the next statement to the plan. False if there is none, and the transaction is idle. */
+/** Adds the next queued statement to the plan. Returns false if there is none, which leaves the transaction idle. */
 export function takeStatement(slot: Slot, host: OperationHost, ctx: ActorContext): boolean {
   const { program, reads, statements = [] } = slot.spec as TxnSpec;
   const {
@@ -59,7 +59,7 @@ export function takeStatement(slot: Slot, host: OperationHost, ctx: ActorContext
   if (statement.type === 'update') {
     const known = new Set(reads);
     const added = statement.keys.filter((key) => !known.has(key));
-    // A transfer is two SQL statements, the payer's first.
+    // A transfer is two SQL statements, and the one for the payer runs first.
     const isPayerNew = statement.amount !== undefined && added.length === 2;
     const ends = [...(isPayerNew ? [reads.length + 1] : []), reads.length + added.length];
     const plan = { reads: [...reads, ...added], statements: [...statements, ...ends] };
@@ -75,7 +75,7 @@ export function takeStatement(slot: Slot, host: OperationHost, ctx: ActorContext
   return true;
 }
 
-/** The statement under way is over. Each is answered once. */
+/** Answers the statement in progress. Each statement is answered only once. */
 export function answerStatement(
   slot: Slot,
   answer: ConsoleAnswer,

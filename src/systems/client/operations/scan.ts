@@ -8,17 +8,17 @@ import type { Answer, Call } from '../../tikv-client/call.ts';
 import type { OperationHost, OperationKind } from '../operation.ts';
 import type { OpSpec, Slot } from '../slot.ts';
 
-/** Live keys of a range in order, as many as `limit`. */
+/** A scan that returns up to `limit` live keys of a range, in order. */
 export type ScanSpec = OpSpec & ScanRange & { readonly op: 'scan' };
 
-/** rawkv.MaxRawKVScanLimit (client-go). */
+/** The largest `limit` that a scan accepts (client-go: rawkv.MaxRawKVScanLimit). */
 export const SCAN_LIMIT_MAX = 10_240;
 
 const REQUEST_BYTES = 64;
 const TOLD_MAX = 12;
 
 interface ScanWork {
-  /** Encoded, half-open: what is still to be read. */
+  /** The start of the encoded, half-open range that is still to be read. */
   readonly startKey: string;
   readonly endKey: string;
   readonly rows: readonly ScannedRow[];
@@ -26,8 +26,8 @@ interface ScanWork {
 }
 
 /**
- * Region after Region, until the range is read or the limit is reached. No snapshot: each Region answers at its own
- * moment, and a key may have changed by the time the next one is asked.
+ * The scan operation. It reads one Region after another, until the range is read or the limit is reached. It is not a snapshot: each Region
+ * is read at a different time, and keys may change in between.
  */
 export const scan: OperationKind = {
   writeOf: () => null,
@@ -51,7 +51,7 @@ export const scan: OperationKind = {
     const { reverse } = specOf(slot);
     const work = workOf(slot);
     const rows = [...work.rows, ...(answer as RawScanResponse).rows];
-    // The Region had the epoch of the route, so these were its bounds.
+    // The Region's epoch matched the route, so the route's bounds were the Region's bounds.
     const { startKey, endKey } = call.bounds;
     const next = reverse
       ? { startKey: work.startKey, endKey: startKey }
@@ -93,7 +93,7 @@ function fail(slot: Slot, error: ClientFailure, host: OperationHost, ctx: ActorC
   host.end(slot, 'failed', ctx);
 }
 
-/** Above every key that is smaller than the encoded `bound`: its Region is the one that ends there, or holds it. */
+/** Returns a key just below the encoded `bound`, and above every real key below it. Its Region ends at `bound` or contains it. */
 function justBelow(bound: string): string {
   const last = bound.charCodeAt(bound.length - 1);
   const shorter = bound.slice(0, -1);

@@ -14,22 +14,22 @@ import type { OpSpec, Slot } from '../slot.ts';
 export interface SingleSpec extends OpSpec {
   readonly op: 'put' | 'get' | 'delete';
   readonly key: string;
-  /** Null unless it is a put. */
+  /** The value of a put; otherwise null. */
   readonly value: string | null;
-  /** Of a put: seconds it shall live; absent: for ever. */
+  /** The TTL of a put, in seconds. If absent, the key never expires. */
   readonly ttlS?: number;
-  /** Sent straight to this store, whoever leads; absent: as the routes say. */
+  /** The store to send the request to, whether or not it has the leader. If absent, the request is routed as usual. */
   readonly store?: StoreId;
 }
 
-/** What a read saw, for workloads. */
+/** The value that an operation read or wrote, for workloads. */
 export interface SingleResult {
   readonly value: string | null;
 }
 
 const REQUEST_BYTES = 64;
 
-/** One call to one Region. */
+/** An operation on one key, which makes one call to one Region. */
 export const single: OperationKind = {
   writeOf(slot: Slot) {
     const { op, key } = specOf(slot);
@@ -86,7 +86,7 @@ export function rawPair(key: string, value: string | null, ttlS?: number): RawPa
   return ttlS === undefined ? pair : { ...pair, ttlS };
 }
 
-/** What is sent, without its route. */
+/** Returns the request's body, without routing fields. */
 function bodyOf({ op, key, value, ttlS }: SingleSpec): Message {
   const bytes = REQUEST_BYTES + key.length + simulatedSizeOf(value);
   if (op === 'get') return { kind: 'raw.get', bytes, ...{ key } };

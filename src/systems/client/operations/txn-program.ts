@@ -9,12 +9,12 @@ import type { Mutation } from '../../tikv/msg.ts';
 import type { TxnPlan } from '../../tikv-client/txn/host.ts';
 import type { OpSpec } from '../slot.ts';
 
-/** A transaction of a workload: what it reads, and what it makes of that. Frozen. */
+/** A workload's transaction: the keys that it reads, and the program that computes its writes. Immutable. */
 export interface TxnSpec extends OpSpec, TxnPlan {
   readonly op: 'txn';
   readonly purpose: TxnPurpose;
   readonly program: Program;
-  /** It reads as of an earlier moment, and so need not see what was committed before it began. */
+  /** True for a stale read, which need not see what was committed before it began. */
   readonly isOfPast?: boolean;
 }
 
@@ -23,17 +23,17 @@ export type Program =
   | { readonly type: 'read' }
   /** Writes the first key back as it was read. */
   | { readonly type: 'probe' }
-  /** The same, but only a row that is there. The deletion of a missing row reaches no queue, file or database. */
+  /** Like `probe`, but writes only if the row exists, since deleting a missing row produces nothing in a queue, file or database. */
   | { readonly type: 'rewrite' }
-  /** Creates the accounts that are read, unless they are there. */
+  /** Creates the accounts that were read, unless they exist. */
   | { readonly type: 'open'; readonly balance: number; readonly note: string }
-  /** From the first account that is read to the second. */
+  /** Moves `amount` from the first account that was read to the second. */
   | { readonly type: 'transfer'; readonly amount: number; readonly note: string }
-  /** One for each key that is read: a row that is not there is inserted, and one that is there is updated or deleted. */
+  /** Writes one row for each key that was read. A missing row is inserted, and an existing row is updated or deleted. */
   | { readonly type: 'rows'; readonly rows: readonly { readonly value: string; readonly deletes: boolean }[] }
   /** Writes the row of a schema change, unless an earlier attempt has. */
   | { readonly type: 'job'; readonly job: DdlJob }
-  /** Reads and appends, in this order. A list is its elements with spaces between them. */
+  /** Reads lists and appends to them, in the order of `steps`. A list is stored as its elements, separated by spaces. */
   | {
       readonly type: 'append';
       readonly steps: readonly { readonly key: string; readonly appends: boolean }[];
@@ -44,17 +44,17 @@ export type Program =
 export interface Script {
   readonly type: 'script';
   readonly name: string;
-  /** Those that have begun. */
+  /** The updates that have started. */
   readonly updates: readonly Update[];
-  /** Statements that wait for their turn, and how they were typed. */
+  /** The statements that wait to run, each with the text that the user typed. */
   readonly queue: readonly { readonly statement: Statement; readonly typed: string }[];
-  /** For how long the application has waited for the statements that are done. */
+  /** The total time that the application waited for the finished statements. */
   readonly busyUs: number;
 }
 
 export type Statement = Update | { readonly type: 'commit' | 'rollback' };
 
-/** Gives accounts a new note. With `amount`, it moves that from the first to the second, if the first has as much. */
+/** Sets a new note on accounts. With `amount`, it also moves that amount from the first account to the second, if the balance suffices. */
 export interface Update {
   readonly type: 'update';
   readonly keys: readonly string[];
@@ -62,17 +62,17 @@ export interface Update {
   readonly amount?: number;
 }
 
-/** What a step appends: no other step of the run has the same. */
+/** Returns the element that a step appends, which is unique in the run. */
 export function elementOf(request: number, step: number): number {
   return request * 10 + step;
 }
 
-/** It is meant as a write, even if what it reads leaves it nothing to do. */
+/** True if the transaction is meant to write, even if the values that it reads leave nothing to write. */
 export function mayWrite({ program }: TxnSpec): boolean {
   return program.type === 'append' ? program.steps.some(({ appends }) => appends) : program.type !== 'read';
 }
 
-/** What to write, given what was read; nothing when there is nothing to do. */
+/** Returns the mutations of a transaction that has read `values`. There may be none. */
 export function mutationsOf(
   spec: TxnSpec,
   values: readonly (string | null)[],
@@ -122,13 +122,13 @@ export function mutationsOf(
         const value = encodeRow(ACCOUNTS_TABLE, [balance, program.note]);
         return { op: 'put', key: reads[i] ?? '', value };
       });
-      // As out of TiDB's buffer: in key order, and the first one is the primary.
+      // The mutations are in key order, as they are in TiDB's write buffer. The first is the primary.
       return encodeRawKey(reads[0] ?? '') < encodeRawKey(reads[1] ?? '') ? puts : puts.reverse();
     }
   }
 }
 
-/** Carries a script's updates out on what it has read. `isSkipped`: the last one is a transfer that moved nothing. */
+/** Applies a script's updates to the values that it has read. `isSkipped` is true if the last update is a transfer that moved nothing. */
 function applyUpdates(
   { name, updates }: Script,
   reads: readonly string[],
@@ -150,7 +150,7 @@ function applyUpdates(
   return { balances, notes, isSkipped };
 }
 
-/** The answer to a script's last update, which has read its rows. */
+/** Returns the console's answer to a script's last update, once that has read its rows. */
 export function answerToUpdate(
   script: Script,
   reads: readonly string[],
@@ -166,7 +166,10 @@ export function answerToUpdate(
     : updated;
 }
 
-/** An account that has not been opened is deleted, which changes nothing and releases its lock like any other write. */
+/**
+ * Returns the mutations of a script. An account that was never opened is deleted, which changes nothing but releases its lock like any
+ * other write.
+ */
 function updatedRows(
   script: Script,
   reads: readonly string[],

@@ -18,7 +18,7 @@ import { answerToUpdate, mayWrite, mutationsOf } from './txn-program.ts';
 import type { Statement, TxnSpec } from './txn-program.ts';
 import { abortReasonOf } from '../../../model/txn.ts';
 
-/** A transaction of a workload, or a named one: the client carries it out, this says what it is about and traces it. */
+/** The operation for a workload's transaction or a named one. The TiKV client runs the protocol; this supplies the plan and traces it. */
 export const txn: OperationKind = {
   writeOf: (slot) => (mayWrite(specOf(slot)) ? { op: 'txn', key: specOf(slot).reads[0] ?? '' } : null),
   awaitedKey: (slot) => {
@@ -44,7 +44,7 @@ export const txn: OperationKind = {
   onWake: (slot, host, ctx) => transaction.onWake(slot, new WorkloadTxn(host), ctx),
 };
 
-/** The application sends a named transaction its next statement. */
+/** Handles the application's next statement for a named transaction. */
 export function onStatement(
   slot: Slot,
   { statement, typed }: { readonly statement: Statement; readonly typed: string },
@@ -112,7 +112,7 @@ class WorkloadTxn implements TxnHost {
     this.host.end(slot, how, ctx);
   }
 
-  /** A named transaction answers its statement and takes the next one, if one is queued. */
+  /** Answers the current statement of a named transaction, and starts the next one if one is queued. */
   private finishStatement(slot: Slot, startTs: Ts, ctx: ActorContext): void {
     const { host } = this;
     const script = scriptOf(slot);
@@ -184,7 +184,7 @@ class WorkloadTxn implements TxnHost {
         ctx.trace({ kind: 'txn.aborted', client, request, startTs, error });
         const isAsked = error[0] === 'failure.rolled-back';
         answerStatement(slot, isAsked ? ['answer.txn-rolled-back'] : ['answer.txn-failed', error], host, ctx);
-        // An application retries after a conflict or a deadlock. After a lock timeout it has waited in vain.
+        // An application retries after a conflict or a deadlock, so these count as aborts. A lock timeout counts as a failure.
         const how = abortReasonOf(error) === 'lockTimeout' ? 'failed' : 'aborted';
         ctx.report(isRetried ? { is: 'write-restarted', request } : { is: 'write-ended', request, how });
         return;

@@ -42,25 +42,28 @@ interface Tries {
   readonly attempts: readonly Attempt[];
 }
 
-/** The keys at which a stale read has met a lock ride along in its transaction's record. */
+/** The state of a read's transaction, with the keys at which a stale read has met a lock. */
 type ReadWork = TxnWork & { readonly locked?: readonly string[] };
 
 const LOCKED: ClientFailure = ['failure.error', 'KeyIsLocked'];
 const AT_LEADER = { replicaRead: 'leader', stalenessUs: 0 } as const;
 const POLL: Timer = { kind: 'client.poll' };
-/** The caller for whom a poll asks for its timestamp. It is no thread, and never gives up. */
+/** The caller index under which a poll requests its timestamp. It belongs to no thread, and has no deadline. */
 const POLLER = -1;
-/** A thread that waits for the run to be old enough looks again this often, since `setReads` may end the wait. */
+/** The recheck interval of a thread that waits for the run to be older than its staleness. `setReads` may end that wait early. */
 const LOOK_AGAIN_US = 50 * US_PER_MS;
 
-/** The client of one `reads` workload. Its reads are ordinary transactions that write nothing; it decides their timestamp and their replica, and counts them. */
+/**
+ * The client of one `reads` workload. Its reads are ordinary read-only transactions. It chooses their timestamp and their replica, and
+ * keeps their statistics.
+ */
 export class ReaderActor extends ClientActor {
   declare protected readonly options: ReaderOptions;
   tally = new Tally();
   recent = new RecentReads();
   oracle = new Oracle();
   private isPollingTso = false;
-  /** The newest thing that went wrong. A read that is given up ends right after its own. */
+  /** The most recent error of any read. A read that is given up ends right after its error is stored here. */
   private failure = LOCKED;
 
   constructor(options: ReaderOptions, run = 0, nextRequest = 1) {
@@ -69,7 +72,7 @@ export class ReaderActor extends ClientActor {
     this.slots.addThreads(0, options.reads.threads);
   }
 
-  /** How long each read of its workload has waited. */
+  /** Returns the time that each outstanding read of the workload has waited so far. */
   ages(nowUs: number): number[] {
     return this.slots.busy().flatMap((slot) => (slot.owner === ONE_OFF ? [] : nowUs - slot.invokedAtUs));
   }
@@ -133,7 +136,10 @@ export class ReaderActor extends ClientActor {
 
   /* ---- the timestamp of a read ---------------------------------------------------------------------- */
 
-  /** Reads of the present get timestamps anyway, and would have to queue behind that of a poll. */
+  /**
+   * Polls PD for the read state, and for a timestamp if reads are stale. Other reads fetch timestamps anyway, and would have to queue
+   * behind the poll's request.
+   */
   private poll(ctx: ActorContext): void {
     ctx.setTimer(this.options.config.reads.pollUs, POLL);
     this.askState(ctx);
@@ -151,7 +157,10 @@ export class ReaderActor extends ClientActor {
     return index === POLLER ? new Slot(POLLER, ONE_OFF, 0) : super.callerOf(index);
   }
 
-  /** A stale read asks PD only for a moment that PD is not known to have passed (client-go: oracle/oracles/pd.go, ValidateReadTS). */
+  /**
+   * Gets a read's timestamp. A stale read asks PD only if PD is not known to have passed its read ts (client-go: oracle/oracles/pd.go,
+   * ValidateReadTS).
+   */
   override askTs(slot: Slot, ctx: ActorContext): void {
     const { oracle } = this;
     const ts = readsPast(slot) ? oracle.staleTs(specOf(slot).policy, ctx.monotonicUs()) : null;
@@ -163,7 +172,7 @@ export class ReaderActor extends ClientActor {
     const { oracle } = this;
     const slot = this.callerOf(caller);
     oracle.onTso(ts, ctx.monotonicUs());
-    // This member serves, and answers before it gives the first route.
+    // The member that sent the timestamp is serving, so it will return the read state before the first route.
     if (!oracle.hasHeard) this.askState(ctx);
     if (caller === POLLER) this.isPollingTso = false;
     else if (!readsPast(slot)) this.startAt(slot, ts, ctx);
@@ -175,21 +184,21 @@ export class ReaderActor extends ClientActor {
     super.onTs(slot.index, ts, ctx);
   }
 
-  /** A transaction tells the time from its start ts and the moment when that was new. */
+  /** Starts a stale read. It backdates `startedUs` to when `ts` was current, because a transaction derives the time from those two. */
   private startInPast(slot: Slot, ts: Ts, ctx: ActorContext): void {
     const nowUs = ctx.monotonicUs();
     this.startAt(slot, ts, ctx);
     slot.work = { ...workOf(slot), startedUs: nowUs - this.oracle.ageUs(ts, nowUs) } satisfies TxnWork;
   }
 
-  /* ---- its replica ---------------------------------------------------------------------------------- */
+  /* ---- the replica of a read ------------------------------------------------------------------------ */
 
   override call(slot: Slot, spec: CallSpec, ctx: ActorContext): void {
     super.call(slot, spec.body.kind === 'kv.get' ? { ...spec, pinned: specOf(slot).pinned } : spec, ctx);
   }
 
   choose(call: Call, target: Target, ctx: ActorContext): Choice | null {
-    // What a read does about a lock is for leaders.
+    // Calls that resolve a lock go to the leader.
     if (call.spec.body.kind !== 'kv.get') return { store: target.store };
     const { region } = target;
     const known = call.tries as Tries | null;
@@ -216,7 +225,7 @@ export class ReaderActor extends ClientActor {
     const slot = this.callerOf(call.caller);
     const { policy, pinned } = specOf(slot);
     if (pinned !== 0) return { store: pinned, mode: readsPast(slot) ? 'stale' : 'replica' };
-    // client-go: txnkv/txnsnapshot/snapshot.go, DisableStaleReadMeetLock.
+    // A stale read that met a lock retries on the leader (client-go: txnkv/txnsnapshot/snapshot.go, DisableStaleReadMeetLock).
     const hasMetLock = (workOf(slot) as ReadWork).locked?.includes((call.spec.body as KvGet).key) === true;
     const candidates = this.tikv.stores.candidates(
       target.region,
@@ -244,7 +253,7 @@ export class ReaderActor extends ClientActor {
     super.onRetry(call, failure, ctx);
   }
 
-  /* ---- its beginning and its end -------------------------------------------------------------------- */
+  /* ---- the start and end of a read ------------------------------------------------------------------ */
 
   override begin(slot: Slot, spec: OpSpec, typed: string, ctx: ActorContext): void {
     if (slot.owner !== ONE_OFF) {
@@ -280,7 +289,7 @@ export class ReaderActor extends ClientActor {
     super.onAnswered(call, answer, ctx);
   }
 
-  /** The key was refused, or this answers one of the calls about a lock in its way. */
+  /** Handles a response without a value: a key error, or the response to a call that resolves a lock. */
   private onObstacle(slot: Slot, call: Call, answer: KvGetResponse, ctx: ActorContext): void {
     const { keyError } = answer;
     this.note(
@@ -346,7 +355,7 @@ function specOf(slot: Slot): ReadSpec {
   return slot.spec as ReadSpec;
 }
 
-/** False also for a thread that has ended, and asks for the timestamp that closes its workload. */
+/** True if the slot runs a stale read. False for a finished thread that requests its workload's final timestamp. */
 function readsPast(slot: Slot): boolean {
   return slot.busy && specOf(slot).isOfPast === true;
 }

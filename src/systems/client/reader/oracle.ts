@@ -5,17 +5,18 @@ import type { Ts } from '../../../model/ts.ts';
 import type { ClientFailure } from '../../../model/words/clients.ts';
 import type { GetReadStateResponse } from '../../pd/msg.ts';
 
-/** A reader stops this share of the notice before stores may collect, for clocks that drift: after 99 s of 100. */
+/** For clock drift, a reader stops trusting its GC safe point 1/100 of the notice period early: after 99 s of 100. */
 const NOTICE_MARGIN = 100;
 
-/** What a reader has heard from PD, from which it makes and judges timestamps of the past without asking. */
+/** A reader's cache of PD's state, from which it computes and validates stale-read timestamps without asking PD. */
 export class Oracle {
-  /** The newest timestamp that PD has granted it, and when that came (monotonic µs). */
+  /** The newest timestamp that the reader has received from PD. */
   lastTso = TS_ZERO;
+  /** The monotonic time at which `lastTso` arrived. */
   private lastTsoUs = 0;
   private lowestSafeTs = TS_ZERO;
   gcSafePoint = TS_ZERO;
-  /** When it sent the newest poll that was answered. */
+  /** The time at which the reader sent the newest poll that PD has answered. */
   private askedUs: number | null = null;
 
   get hasHeard(): boolean {
@@ -34,7 +35,7 @@ export class Oracle {
     this.gcSafePoint = maxTs(this.gcSafePoint, gcSafePoint);
   }
 
-  /** client-go: oracle/oracles/pd.go, getStaleTimestampWithLastTS. Nothing is older than the run. */
+  /** Returns the ts of a stale read, never from before the run began (client-go: oracle/oracles/pd.go, getStaleTimestampWithLastTS). */
   staleTs({ stalenessUs, bounded }: ReadPolicy, nowUs: number): Ts {
     const agoMs = Math.ceil(Math.min(stalenessUs, nowUs) / US_PER_MS);
     const oldest = composeTs(Math.max(1, this.pdMs(nowUs) - agoMs), 0);
@@ -45,12 +46,12 @@ export class Oracle {
     return Math.max(0, this.pdMs(nowUs) - physicalMs(ts)) * US_PER_MS;
   }
 
-  /** Until when the GC safe point that it knows counts as current, unless PD answers another poll. */
+  /** Returns the time until which the cached GC safe point counts as current, unless PD answers another poll. */
   trustedUntil(noticeUs: number): number {
     return this.askedUs === null ? -Infinity : this.askedUs + noticeUs - noticeUs / NOTICE_MARGIN;
   }
 
-  /** Why what was read as of `ts` must not be believed (client-go: tikv/kv.go, CheckVisibility). */
+  /** Returns the reason why a read at `ts` cannot be trusted, or null if it can (client-go: tikv/kv.go, CheckVisibility). */
   whyNotVisible(ts: Ts, noticeUs: number, nowUs: number): ClientFailure | null {
     if (nowUs > this.trustedUntil(noticeUs)) return ['failure.safe-point-unknown'];
     return ts < this.gcSafePoint ? ['failure.gc-too-early', this.gcSafePoint] : null;

@@ -1,13 +1,13 @@
 import type { ReadRow } from '../../../model/read-rows.ts';
 
-/** More than a picture needs, and as many as the chart takes from a tenth of a second. */
+/** The number of finished reads that are kept: more than a picture needs, and as many as the chart samples in a tenth of a second. */
 const ENDED_KEPT = 12;
 
-/** The reads that are under way and the newest that have ended, for the page. Nothing in the run depends on them. */
+/** The reads in progress and the most recently finished ones, for display. Nothing in the run depends on them. */
 export class RecentReads {
-  /** Oldest first. Replaced, never changed. */
+  /** The finished reads, oldest first. The array is replaced, never mutated. */
   ended: readonly ReadRow[] = [];
-  /** By slot, oldest first. */
+  /** The reads in progress by slot, oldest first. */
   private underWay = new Map<number, ReadRow>();
 
   get oldestOpen(): ReadRow | null {
@@ -21,7 +21,7 @@ export class RecentReads {
     });
   }
 
-  /** A slot without a read of the workload is ignored. */
+  /** Updates the read in a slot. Does nothing if the slot has no read of the workload. */
   update(slot: number, change: Partial<ReadRow>): void {
     const read = this.underWay.get(slot);
     if (read !== undefined) this.underWay.set(slot, { ...read, ...change });

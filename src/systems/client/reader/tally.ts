@@ -2,26 +2,26 @@ import { QuantileSketch } from '../../../base/quantile-sketch.ts';
 import type { ReadMethod } from '../../../model/reads.ts';
 import type { ClientFailure } from '../../../model/words/clients.ts';
 
-/** A time in which a reader wanted an answer and had none. */
+/** A period in which a reader had outstanding reads and none succeeded. */
 export interface Silence {
   readonly sinceUs: number;
   readonly lengthUs: number;
-  /** What took most of that time; null if it only waited for a store. */
+  /** The error that accounts for most of the period, or null if the reader only waited for a store. */
   readonly cause: ClientFailure | null;
 }
 
-/** A silence that is not over. Each trouble is blamed for the time since the one before. Frozen. */
+/** A {@link Silence} that has not ended. Each error is charged with the time since the previous error. Immutable. */
 interface OpenSilence {
   readonly sinceUs: number;
   readonly troubledUs: number;
   readonly blamed: readonly { readonly cause: ClientFailure; readonly us: number }[];
 }
 
-/** What the reads of a workload came to. It outlives a crash of the reader, as the application's own figures would. */
+/** The statistics of a workload's reads. They survive a crash of the reader, as the application's own metrics would. */
 export class Tally {
   issued = 0;
   failed = 0;
-  /** Why the newest of those was given up. */
+  /** The error of the most recent failed read. */
   lastFailure: ClientFailure | null = null;
   latency = new QuantileSketch();
   latencySumUs = 0;
@@ -39,7 +39,7 @@ export class Tally {
     return this.issued - this.answered - this.failed;
   }
 
-  /** Since when it has wanted an answer and had none; null while it wants none. */
+  /** The start of the current period without a successful read, or null if there is no such period. */
   get silentSinceUs(): number | null {
     return this.open?.sinceUs ?? null;
   }
@@ -75,7 +75,10 @@ export class Tally {
     this.onFailure(cause, nowUs);
   }
 
-  /** The silence that no answer has ended yet. It grows only while a read waits: a reader that has stopped asking misses nothing. */
+  /**
+   * Returns the current period without a successful read, or null. It grows only while a read is outstanding, since a reader that sends no
+   * reads misses nothing.
+   */
   presentSilence(nowUs: number): Silence | null {
     if (this.open === null) return null;
     const { sinceUs, troubledUs, blamed } = this.open;
@@ -96,7 +99,7 @@ export class Tally {
     return copy;
   }
 
-  /** The reads that were open are lost. */
+  /** Returns the statistics after a crash, in which the outstanding reads count as failed. */
   afterCrash(): Tally {
     const next = this.clone();
     if (this.waiting > 0) next.lastFailure = ['failure.cancelled'];
@@ -111,7 +114,7 @@ function silenceFrom(nowUs: number): OpenSilence {
   return { sinceUs: nowUs, troubledUs: nowUs, blamed: [] };
 }
 
-/** Without the timestamps and Regions that differ each time. */
+/** Returns the name of an error, without the timestamps and Regions that differ each time. */
 function nameOf(cause: ClientFailure): string {
   return cause[0] === 'failure.error' ? cause[1] : cause[0];
 }

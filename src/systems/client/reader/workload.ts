@@ -8,25 +8,25 @@ import { DONE, Workload } from '../workload.ts';
 import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
 import { accountKey } from '../workloads/bank.ts';
 
-/** A `reads` workload, with its part of the bank filled in. */
+/** The spec of a `reads` workload, including the range of bank accounts that it reads. */
 export interface ReadsSpec extends WorkloadBase, ReadPolicy {
   readonly kind: 'reads';
-  /** What `closest-replicas` matches. */
+  /** The labels that `closest-replicas` matches against those of the stores. */
   readonly labels: Labels;
   readonly firstAccount: number;
   readonly accounts: number;
-  /** Accounts that are read at one timestamp; 0: all. */
+  /** The number of accounts that are read at one timestamp, or 0 for all. */
   readonly keys: number;
-  /** 0: never. */
+  /** The time at which the workload ends, or 0 for never. */
   readonly endAtUs: number;
   readonly thinkUs: number;
 }
 
-/** A transaction that only reads. */
+/** A read-only transaction. */
 export interface ReadSpec extends TxnSpec {
-  /** The replica whose own answer is wanted; 0: the reader chooses. */
+  /** The store whose replica must serve the read, or 0 to let the reader choose. */
   readonly pinned: StoreId;
-  /** As it was when the read began. */
+  /** The read policy at the time when the read began. */
   readonly policy: ReadPolicy;
 }
 
@@ -44,7 +44,7 @@ export class ReadsWorkload extends Workload {
     return this.spec;
   }
 
-  /** The moment that it is to read lies before the run, and it has not ended. */
+  /** True if a stale read would now be from before the run began, and the workload has not ended. */
   isTooEarly(nowUs: number): boolean {
     const { stalenessUs, bounded, endAtUs } = this.spec;
     return !bounded && nowUs < stalenessUs && !this.isOver(endAtUs, nowUs);
@@ -63,7 +63,7 @@ export class ReadsWorkload extends Workload {
     return ['workload.reads', threads, keys || accounts, accounts];
   }
 
-  /** Reads neighbouring accounts from a random one on, around the end of its part. */
+  /** Returns a read of consecutive accounts. It starts at a random one, and wraps around at the end of the workload's range. */
   next(_thread: number, _made: number, nowUs: number, rng: () => Rng): Move {
     const { firstAccount, accounts, keys, endAtUs } = this.spec;
     if (this.isOver(endAtUs, nowUs)) return DONE;
@@ -89,7 +89,7 @@ export class ReadsWorkload extends Workload {
   }
 
   override nextDueUs(dueUs: number, nowUs: number, rng: () => Rng): number {
-    // Its reader holds the timer back for as long as that lasts.
+    // `ReaderActor` postpones this timer for as long as it is too early to read.
     if (this.isTooEarly(nowUs)) return nowUs + 1;
     return super.nextDueUs(dueUs, nowUs, rng);
   }

@@ -12,7 +12,7 @@ export interface AppendSpec extends WorkloadBase {
   readonly steps: number;
   readonly appendPercent: number;
   readonly rotateAfter: number;
-  /** 0: never. */
+  /** The time at which the workload ends, or 0 for never. */
   readonly endAtUs: number;
   readonly thinkUs: number;
   readonly lockTtlMs: number;
@@ -20,7 +20,10 @@ export interface AppendSpec extends WorkloadBase {
   readonly onePc: boolean;
 }
 
-/** Lists lie far apart, so that Regions which part them also part their successors. */
+/**
+ * The distance between the row ids of lists. It is large, so that a Region boundary between two lists also separates the lists that replace
+ * them on rotation.
+ */
 const SPACING = 1_000_000;
 
 export class AppendWorkload extends Workload {

@@ -11,15 +11,15 @@ import { DONE, MEET, Workload } from '../workload.ts';
 import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
 
 /**
- * The bank: `accounts` records of one table with the same balance. Threads move money between two of them, each time in
- * a transaction, or add all of them up as of one moment: the sum is always the same.
+ * The bank workload: a table of `accounts` rows that start with the same balance. Each transaction either transfers money between two
+ * accounts or sums all of them in one snapshot. The sum must never change.
  */
 export interface BankSpec extends WorkloadBase {
   readonly kind: 'bank';
   readonly accounts: number;
   readonly firstAccount?: number;
   readonly balance: number;
-  /** 0: never. */
+  /** The time at which the workload ends, or 0 for never. */
   readonly endAtUs: number;
   /** Mean pause of a thread after each transaction. */
   readonly thinkUs: number;
@@ -29,11 +29,11 @@ export interface BankSpec extends WorkloadBase {
   readonly keepAlive: boolean;
   readonly mode: TxnMode;
   readonly onePc: boolean;
-  /** Length of the note in each row: long ones do not fit into locks and write records. */
+  /** The length of the note in each row. A long value is not inlined in locks and write records. */
   readonly noteBytes: number;
 }
 
-/** Most that is moved at once. */
+/** The largest amount of one transfer. */
 const AMOUNT_MAX = 10;
 
 export class BankWorkload extends Workload {
@@ -53,7 +53,7 @@ export class BankWorkload extends Workload {
 
   next(thread: number, made: number, nowUs: number, rng: () => Rng): Move {
     const { spec } = this;
-    // One of them opens the accounts, the others wait for that.
+    // Thread 0 opens the accounts, and the other threads wait for it.
     if (thread === 0 && made === 0) return this.move(['bank.open'], allAccounts(spec), this.opening());
     if (!this.released) return MEET;
     if (this.isOver(spec.endAtUs, nowUs)) return DONE;
@@ -77,7 +77,10 @@ export class BankWorkload extends Workload {
     return this.released;
   }
 
-  /** The accounts are opened under any load, since readers and named transactions need them. */
+  /**
+   * True for a configured thread until the accounts are open. They are opened under any load factor, since readers and named transactions
+   * need them.
+   */
   protected override mustGoOn(thread: number): boolean {
     return !this.released && thread < this.threads;
   }
@@ -93,13 +96,13 @@ export class BankWorkload extends Workload {
   private move(purpose: TxnPurpose, reads: readonly string[], program: Program): Move {
     const { lockTtlMs, asyncCommit, keepAlive, onePc, mode } = this.spec;
     const op: TxnSpec = { op: 'txn', purpose, reads, program, lockTtlMs, asyncCommit, keepAlive, onePc };
-    // Two statements, the payer's first. So two transfers can deadlock.
+    // A transfer is two statements, and the payer's runs first. So two transfers can deadlock.
     const locked: TxnSpec = { ...op, mode, statements: [1, 2] };
     return { type: 'op', op: mode === 'pessimistic' && program.type === 'transfer' ? locked : op };
   }
 }
 
-/** The first transaction in a cluster that has taken over. It proves that all accounts can be read and one written, and changes nothing. */
+/** Returns the first transaction after a failover. It proves that all accounts can be read and one written, and changes nothing. */
 export function probeOf(spec: Pick<BankSpec, 'accounts' | 'firstAccount' | 'lockTtlMs'>): TxnSpec {
   return {
     op: 'txn',

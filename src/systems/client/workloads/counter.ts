@@ -6,9 +6,9 @@ import { DONE, MEET, Workload } from '../workload.ts';
 import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
 
 /**
- * Every thread puts v to each of its keys, then at once v+1 to the same key, and reads it back: two writes
- * whose order is known, close together. With `pauseBetweenUs` it is done in two phases instead: v to every key, all
- * threads meet, the pause, then v+1 and the read for every key.
+ * The counter workload. For each of its keys, a thread puts v, at once puts v+1, and reads the key back. That gives two writes close
+ * together in a known order. With `pauseBetweenUs` there are two phases instead: the threads put v to every key, wait for each other and
+ * pause, and then put v+1 and read every key.
  */
 export interface CounterSpec extends WorkloadBase {
   readonly kind: 'counter';
@@ -20,7 +20,7 @@ export interface CounterSpec extends WorkloadBase {
   readonly valueBytes: number;
 }
 
-/** Its promise is that every key ends at v+1: operations are never given up. */
+/** The counter workload never gives up an operation, so that every key ends at v+1. */
 export class CounterWorkload extends Workload {
   private readonly spec: CounterSpec;
 
@@ -63,7 +63,7 @@ export class CounterWorkload extends Workload {
     return true;
   }
 
-  /** An added thread, or one past its plan, puts ever higher values to its keys in turn. */
+  /** Returns the next put of an added thread, or of a thread past its plan. It writes increasing values to its keys in turn. */
   private countOn(thread: number, made: number): Move {
     const { spec, place } = this;
     const { own, copy } = this.originOf(thread);

@@ -18,7 +18,7 @@ import type { YcsbSpec } from './ycsb.ts';
 
 export type { BankSpec, CounterSpec, LocksSpec, MixedSpec, YcsbSpec };
 
-/** The same shapes as a scenario document's workloads. */
+/** The spec of any workload, in the same shape as in a scenario document. */
 export type WorkloadSpec =
   | CounterSpec
   | LocksSpec
@@ -29,7 +29,7 @@ export type WorkloadSpec =
   | AppendSpec
   | JournalSpec;
 
-/** Every kind of workload there is: one file, one line here. */
+/** Creates the workload for a spec. Each kind of workload has its own file, and one case here. */
 export function makeWorkload(spec: WorkloadSpec, place: WorkloadPlace): Workload {
   switch (spec.kind) {
     case 'append':

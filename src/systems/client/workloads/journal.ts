@@ -13,14 +13,14 @@ import type { OpSpec } from '../slot.ts';
 import { DONE, Workload } from '../workload.ts';
 import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
 
-/** Inserts, updates and deletes in its tables, by a schema that it reloads now and then, as a TiDB server does. */
+/** The journal workload. It inserts, updates and deletes rows, using a schema that it reloads periodically, as a TiDB server does. */
 export interface JournalSpec extends WorkloadBase {
   readonly kind: 'journal';
-  /** Filter rules; absent: all tables but the accounts. */
+  /** The filter rules that select the tables. The default is all tables except the accounts. */
   readonly tables?: readonly string[];
   readonly rows: number;
   readonly deletePercent: number;
-  /** 0: never. */
+  /** The time at which the workload ends, or 0 for never. */
   readonly endAtUs: number;
   readonly thinkUs: number;
   readonly reloadUs: number;
@@ -36,10 +36,16 @@ export class JournalWorkload extends Workload {
   readonly total = 0;
   private tables: readonly Table[];
   private version = 0;
-  /** Infinity while a thread reloads: the others write on, so a lock in the job table does not stop them. */
+  /**
+   * The time of the next schema reload, or Infinity during one. The other threads keep writing meanwhile, so a lock in the job table does
+   * not stop them.
+   */
   private reloadAtUs = 0;
   private reloadedAtUs = 0;
-  /** Between the end of a reload and the next move of its thread, which follows at once: a reload is no statement, and has no pause. */
+  /**
+   * The result of a schema reload, kept until its thread's next step. That step follows without a pause, since a reload is not a statement
+   * of the application.
+   */
   private reloaded: 'found a job' | 'up to date' | null = null;
 
   constructor(
@@ -99,7 +105,7 @@ export class JournalWorkload extends Workload {
     const [value = null] = how === 'acked' ? (result as TxnWork).values : [];
     const job = value === null ? null : decodeJob(value);
     this.reloaded = job === null ? 'up to date' : 'found a job';
-    // After one job it looks for the next at once.
+    // After a reload finds a job, the next reload is due at once.
     this.reloadAtUs = this.reloadedAtUs + (job === null ? this.spec.reloadUs : 0);
     if (job?.version !== this.version + 1) return;
     this.version = lastSchemaVersionOf(job);
@@ -119,7 +125,7 @@ export class JournalWorkload extends Workload {
     return new JournalWorkload(this.spec, place);
   }
 
-  /** An application goes by names: it leaves a table that is renamed away, and takes one that gets the name. */
+  /** The tables that the workload writes to. Like an application, it selects them by name, so a rename can remove a table or add one. */
   private get ownTables(): readonly Table[] {
     return tablesPassingFilter(this.spec.tables, this.tables).filter(({ id }) => id !== ACCOUNTS_TABLE.id);
   }

@@ -7,13 +7,13 @@ import { DONE, Workload } from '../workload.ts';
 import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
 
 /**
- * Threads compete for locks that are keys: compare-and-swap from free to one's own name takes a lock, back to free
- * gives it up. All writers use atomic mode, so a lock has one holder at a time (tikv#13573).
+ * The locks workload, in which threads compete for locks that are stored as keys. A compare-and-swap from free to the thread's name
+ * acquires a lock, and one back to free releases it. All writers use atomic mode, so a lock has one holder at a time (tikv#13573).
  */
 export interface LocksSpec extends WorkloadBase {
   readonly kind: 'locks';
   readonly locks: number;
-  /** 0: never. */
+  /** The time at which the workload ends, or 0 for never. */
   readonly endAtUs: number;
   /** Mean pause of a thread after each operation. */
   readonly thinkUs: number;
@@ -21,21 +21,24 @@ export interface LocksSpec extends WorkloadBase {
 
 export const FREE = 'free';
 
-/** What a thread believes of the lock it works on. */
+/** A thread's view of the lock that it competes for. */
 interface LockView {
   readonly lock: number;
-  /** Its own name while it holds the lock, else ''. */
+  /** The value that the thread wrote to acquire the lock, or '' if it does not hold it. */
   readonly held: string;
-  /** What a free lock looks like: nothing before the first holder. */
+  /** The expected value of the free lock, which is null before its first holder. */
   readonly free: string | null;
-  /** It does not know how its last swap ended, and reads. */
+  /**
+   * After a swap with an unknown outcome, the value that the lock has if the thread holds it; otherwise ''. The thread reads the lock to
+   * find out.
+   */
   readonly unsure: string;
 }
 
 export class LocksWorkload extends Workload {
   readonly total = 0;
   private readonly spec: LocksSpec;
-  /** By thread; absent until the thread has had an answer. */
+  /** The view of each thread. It is absent until one of the thread's operations has an outcome. */
   private views = new Map<number, LockView>();
 
   constructor(spec: LocksSpec, place: WorkloadPlace) {
@@ -90,7 +93,7 @@ export class LocksWorkload extends Workload {
     return copy;
   }
 
-  /** A thread gives its lock up before it leaves. */
+  /** True if the thread holds or may hold its lock, which it must release before it stops. */
   protected override mustGoOn(thread: number): boolean {
     const { held, unsure } = this.viewOf(thread);
     return held !== '' || unsure !== '';
@@ -105,7 +108,7 @@ export class LocksWorkload extends Workload {
   }
 }
 
-/** Nothing was written yet, or somebody has given it up since. */
+/** Returns the value to expect of a free lock: null if the key was never written, and otherwise `FREE`. */
 function freeOf(seen: string | null): string | null {
   return seen === null ? null : FREE;
 }

@@ -7,13 +7,13 @@ import { DONE, Workload } from '../workload.ts';
 import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
 
 /**
- * Operations arriving at random at each thread, one outstanding: an arrival that finds its thread busy waits.
- * `keys` are divided among the threads, so each key has one writer.
+ * The mixed workload. Operations arrive at random at each thread, and an arrival that finds its thread busy waits. The `keys` are divided
+ * among the threads, so each key has one writer.
  */
 export interface MixedSpec extends WorkloadBase {
   readonly kind: 'mixed';
   readonly keys: number;
-  /** 0: never. */
+  /** The time at which the workload ends, or 0 for never. */
   readonly endAtUs: number;
   readonly thinkUs: number;
   readonly readPercent: number;

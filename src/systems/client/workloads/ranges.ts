@@ -6,11 +6,11 @@ import type { SingleSpec } from '../operations/single.ts';
 import { DONE, Workload } from '../workload.ts';
 import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
 
-/** Operations arrive at random and choose their range by its weights. Each thread has one key in each range. */
+/** The ranges workload. Operations arrive at random, and choose a key range by its weights. Each thread has one key in each range. */
 export interface RangesSpec extends WorkloadBase {
   readonly kind: 'ranges';
   readonly ranges: readonly { readonly from: string; readonly puts: number; readonly gets: number }[];
-  /** 0: never. */
+  /** The time at which the workload ends, or 0 for never. */
   readonly endAtUs: number;
   readonly thinkUs: number;
   readonly valueBytes: number;
@@ -37,7 +37,7 @@ export class RangesWorkload extends Workload {
     let draw = rng().below(this.weight);
     for (const { from, puts, gets } of spec.ranges) {
       if (draw < puts + gets) {
-        // `!` is the first visible character: the key stays before a boundary that begins with `from`.
+        // `!` is the first visible character, so the key sorts before any longer boundary that begins with `from`.
         const { own, copy } = this.originOf(thread);
         const key = `${from}!${place.firstThread + own}${copy === 0 ? '' : `.${copy}`}`;
         const value =

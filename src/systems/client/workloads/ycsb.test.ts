@@ -15,7 +15,7 @@ function workload(mix: YcsbSpec['mix'], more: Partial<YcsbSpec> = {}): YcsbWorkl
   return new YcsbWorkload(spec, { firstThread: 0, run: 0 });
 }
 
-/** What a thread whose operations are all acknowledged at once does: the load, then the mix. */
+/** Returns the operations of one thread when all are acknowledged at once: those of the load phase, and those of the mix. */
 function run(mix: YcsbSpec['mix']): { load: SingleSpec[]; ops: SingleSpec[] } {
   const subject = workload(mix);
   const rng = Rng.fromSeed(11);
@@ -38,7 +38,7 @@ function run(mix: YcsbSpec['mix']): { load: SingleSpec[]; ops: SingleSpec[] } {
 const share = (ops: readonly SingleSpec[], op: string) =>
   ops.filter((each) => each.op === op).length / ops.length;
 
-/** How often each key was named, most often first. */
+/** Returns the number of operations on each key, highest first. */
 function popularity(ops: readonly SingleSpec[]): number[] {
   const seen = new Map<string, number>();
   for (const { key } of ops) seen.set(key, (seen.get(key) ?? 0) + 1);
@@ -64,7 +64,7 @@ describe('YCSB', () => {
     expect(share(ops, 'get')).toBeGreaterThanOrEqual(reads - 0.01);
     expect(share(ops, 'get')).toBeLessThanOrEqual(reads + 0.01);
     expect(share(ops, 'get') + share(ops, 'put')).toBeCloseTo(1, 9);
-    // Updates are of records that are there.
+    // Updates touch only existing records.
     const loaded = new Set(LOADED);
     expect(ops.every(({ key }) => loaded.has(key))).toBe(true);
   });
@@ -72,7 +72,7 @@ describe('YCSB', () => {
   it.each(['b', 'c', 'f'] as const)('%s prefers few records: zipfian', (mix) => {
     const counts = popularity(run(mix).ops.filter(({ op }) => op === 'get'));
     const total = counts.reduce((sum, count) => sum + count, 0);
-    // Scrambled over 10^10 items: the hottest has 3.78 %, and what else hashes onto it.
+    // Scrambled over 10^10 items: the hottest record gets 3.78 %, plus the share of other ranks that hash to it.
     expect((counts[0] ?? 0) / total).toBeGreaterThan(0.034);
     expect((counts[0] ?? 0) / total).toBeLessThan(0.06);
     expect((counts[0] ?? 0) / (counts[RECORDS / 2] ?? 1)).toBeGreaterThan(5);
@@ -84,7 +84,7 @@ describe('YCSB', () => {
     expect(inserts.length / ops.length).toBeGreaterThan(0.04);
     expect(inserts.length / ops.length).toBeLessThan(0.06);
     expect(inserts.map(({ key }) => key)).toEqual(inserts.map((_, i) => ycsbKey(RECORDS + i)));
-    // Of each read: how many records are newer than the one it names.
+    // For each read, the number of records that are newer than the one it reads.
     const records = new Map(LOADED.map((key, record) => [key, record]));
     let newest = RECORDS;
     const ages: number[] = [];

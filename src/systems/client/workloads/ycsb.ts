@@ -15,31 +15,31 @@ import { hashOf, ScrambledZipfian, SkewedLatest } from '../zipf.ts';
 export interface YcsbSpec extends WorkloadBase {
   readonly kind: 'ycsb';
   readonly mix: 'a' | 'b' | 'c' | 'd' | 'f';
-  /** Records loaded before the mix begins. */
+  /** The number of records that are loaded before the mix begins. */
   readonly records: number;
   readonly fields: number;
   readonly fieldBytes: number;
-  /** Operations of all threads after the load, 0: no end. */
+  /** The total number of operations after the load phase, or 0 for no limit. */
   readonly operations: number;
-  /** No operation begins after this, 0: no end. */
+  /** The time after which no operation begins, or 0 for no limit. */
   readonly endAtUs: number;
-  /** Operations per second of all threads together; 0: each thread as fast as it is answered (closed loop). */
+  /** The target rate of all threads together. With 0, each thread sends its next operation as soon as it has a response (closed loop). */
   readonly targetOpsPerS: number;
-  /** `even`: YCSB's throttle. `random`: an open loop, arrivals of a Poisson process. */
+  /** The spacing of operations: `even` is YCSB's throttle, and `random` is an open loop with Poisson arrivals. */
   readonly arrivals: 'even' | 'random';
 }
 
-/** Of a hundred operations: reads; the rest are updates, inserts (d) or reads followed by a write of the same key (f). */
+/** By mix, the percentage of reads. The rest are updates, inserts (d) or read-modify-writes (f). */
 const READ_PERCENT = { a: 50, b: 95, c: 100, d: 95, f: 50 } as const;
-/** Of these inserts the popularity table of `d` knows; with more, the oldest records are not read. */
+/** The number of inserts that the popularity table of mix `d` covers. After more inserts, the oldest records are no longer read. */
 const INSERTS_MAX = 20_000;
 const VALUES_PER_THREAD = 100_000_000;
 const WRITERS_PER_COPY = 100_000;
 
-/** What a thread does between two calls of `next`. */
+/** A thread's state between two calls of `next`: loading, running the mix, or about to write the key of a read-modify-write. */
 type Step = 'load' | 'run' | { readonly write: string };
 
-/** What clones share: made once from the spec, and never changed. */
+/** The popularity distributions. They are computed once from the spec and never change, so clones share them. */
 interface Tables {
   readonly zipfian: ScrambledZipfian;
   readonly latest: SkewedLatest | null;
@@ -49,10 +49,11 @@ export class YcsbWorkload extends Workload {
   private readonly spec: YcsbSpec;
   private readonly tables: Tables;
   private steps: Record<number, Step> = {};
-  /** Records that exist or are being inserted, and those that every reader may take for existing. */
+  /** The number of records that exist or are being inserted. */
   private inserted: number;
+  /** The number of records that readers may assume to exist. */
   private known: number;
-  /** Operations begun after the load. */
+  /** The number of operations begun after the load phase. */
   private begun = 0;
 
   constructor(spec: YcsbSpec, place: WorkloadPlace, tables: Tables = tablesOf(spec)) {
@@ -108,7 +109,7 @@ export class YcsbWorkload extends Workload {
     return move({ op: 'get', key, value: null });
   }
 
-  /** A record whose every version is different: a checker can tell who wrote it. */
+  /** Returns a put with a unique value, from which a checker can identify the writer. */
   private put(key: string, thread: number, made: number): Move {
     const { spec, place } = this;
     const { own, copy } = this.originOf(thread);
@@ -119,14 +120,17 @@ export class YcsbWorkload extends Workload {
 
   override nextDueUs(dueUs: number, nowUs: number, rng: () => Rng): number {
     const { targetOpsPerS, arrivals } = this.spec;
-    // The load, and the second half of a read-modify-write, wait for nothing.
+    // The load phase is not throttled.
     if (targetOpsPerS === 0 || !this.released) return nowUs;
     const everyUs = this.pauseUs;
-    // A thread that is late catches up.
+    // The pause counts from the last due time, so a thread that is late catches up.
     return dueUs + (arrivals === 'random' ? exponential(rng(), everyUs) : everyUs);
   }
 
-  /** An insert counts for readers once all before it are there too, nearly: those in flight are the newest few. */
+  /**
+   * Makes one more record readable after an acknowledged put. This approximates waiting for all earlier inserts, since those in flight are
+   * the newest few.
+   */
   override onEnded(_thread: number, op: OpSpec, how: Ending): void {
     const { mix, records } = this.spec;
     if (mix !== 'd' || op.op !== 'put' || how !== 'acked' || this.inserted === records) return;
@@ -167,7 +171,7 @@ function tablesOf(spec: YcsbSpec): Tables {
   };
 }
 
-/** Record numbers are hashed, so that successive inserts go to all Regions. */
+/** Returns the key of a record. Record numbers are hashed, so that successive inserts spread over all Regions. */
 export function ycsbKey(record: number): string {
   return `user${hashOf(record).decimal()}`;
 }
