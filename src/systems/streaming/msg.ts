@@ -6,37 +6,37 @@ import type { SqlOutcome } from '../../model/words/streaming.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { Version } from './version.ts';
 
-/** Each start of a view's actor has an id of its own, so messages of a former one find nobody. */
+/** The id of an actor. Each start of a view gets a new id, so messages for an earlier actor are dropped. */
 export type ActorId = number;
 
-/** A row comes (weight above 0) or goes. An update is two changes: the old value and the new one. */
+/** The insertion (weight above 0) or deletion of a row. An update is two changes: one for the old value and one for the new. */
 export interface Change {
   readonly row: Row;
   readonly weight: number;
 }
 
-/** A piece of an upstream view's log, and where that view stood at its end. */
+/** A part of an upstream view's log, with that view's position at its end. */
 export interface LogRead {
   readonly objects: readonly { readonly path: string; readonly changes: number }[];
   readonly upTo: Epoch;
-  /** Null: it has not moved. */
+  /** The upstream view's position in the changefeed, or null if it is unchanged. */
   readonly position: FeedPosition | null;
 }
 
-/** A barrier as one actor gets it. Epoch 0 only saves the progress through a snapshot. */
+/** A barrier as one actor receives it. A barrier of epoch 0 only saves the progress of reading a snapshot. */
 export interface Barrier {
   readonly epoch: Epoch;
   readonly checkpoint: boolean;
-  /** A table reads nothing of the changefeed until the next barrier. */
+  /** True if the table must read nothing from the changefeed until the next barrier. */
   readonly hold: boolean;
-  /** By input; null where the barrier comes through a channel, or the input is the changefeed. */
+  /** By input, the part of the log to read. Null if the barrier arrives through a channel, or the input is the changefeed. */
   readonly reads: readonly (LogRead | null)[];
 }
 
-/** What an actor has uploaded for a checkpoint. */
+/** The description of the object that an actor has uploaded for a checkpoint. */
 export interface Upload {
   readonly path: string;
-  /** The object has the whole state beside the changes. */
+  /** True if the object contains the full state as well as the changes. */
   readonly whole: boolean;
   /** The epoch that the changes build on. */
   readonly prev: Epoch;
@@ -46,7 +46,7 @@ export interface Upload {
   readonly rows: number;
   readonly digest: number;
   readonly workUs: number;
-  /** Rows of the snapshot, or of the changefeed, that the actor has still to process. */
+  /** The number of rows of the snapshot, or of the changefeed, that the actor has yet to process. */
   readonly left: number;
 }
 
@@ -64,19 +64,20 @@ export type ChannelItem =
 export interface Opening {
   readonly actor: ActorId;
   readonly view: ViewDefinition & { readonly id: number };
-  /** Paths of its committed state, and of the snapshot of each input while it has to read one. */
+  /** The paths of the view's committed state. */
   readonly state: readonly string[];
+  /** By input, the paths of the snapshot. Empty unless the view still has to read snapshots. */
   readonly snapshots: readonly (readonly string[])[];
 }
 
-/** An actor has passed a barrier, and its upload is durable. */
+/** The report that an actor has passed a barrier, and that its upload, if any, is durable. */
 export interface Collected {
   readonly actor: ActorId;
   readonly epoch: Epoch;
   readonly upload: Upload | null;
 }
 
-/** The two unary calls, each about all actors that a graph has on one node. */
+/** The first of the two unary barrier calls. Each call covers all actors that a graph has on one node. */
 export interface InjectBarrier {
   readonly kind: 'stream.inject-barrier';
   readonly barrier: number;
@@ -125,7 +126,7 @@ export type ToFrontend =
 const HEADER_BYTES = 64;
 const ENTRY_BYTES = 32;
 
-/** With its size on the wire. A version counts as its difference from the one before. */
+/** Returns the message with its size on the wire. A version is sized as a delta from the previous one. */
 export function sized(body: ToNode | ToMeta | ToFrontend): Message {
   const rows = 'item' in body && body.item.is === 'rows' ? body.item.changes.length : 0;
   return {

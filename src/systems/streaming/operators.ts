@@ -7,14 +7,14 @@ import { Bag, cellsOf, StateTable } from './state-table.ts';
 
 export type TableName = 'rows' | 'left' | 'right' | 'groups';
 
-/** What the rows of one chunk add to a group: the count, then for each column the number of its values and their sum. */
+/** The change that one chunk makes to a group. `terms` holds the row count, then for each column the number of its values and their sum. */
 interface GroupDelta {
   readonly key: Row;
   readonly terms: number[];
 }
 
 /**
- * Keeps the result of a plan up to date. A query is the same with every row as a change.
+ * The operators that maintain the result of a plan incrementally. A query uses them too, with every row as an insertion.
  *
  *     changes ──▶ join (left, right) ──▶ filter ──▶ aggregate (groups) or project ──▶ rows
  */
@@ -32,12 +32,12 @@ export class Operators {
     return this.table('rows');
   }
 
-  /** Without any state: an aggregate of all rows has a result even when there are none. */
+  /** Initializes operators that have no saved state. An aggregate without GROUP BY has a result row even if there are no rows. */
   begin(): void {
     if (this.plan.groupBy?.length === 0) for (const change of this.results([], [], 1)) this.rows.add(change);
   }
 
-  /** How many of the first changes meet at most `pairs` rows of the other side of a join. At least one is taken. */
+  /** Returns how many leading changes together match at most `pairs` rows on the other side of a join. The first is always included. */
   fitting(input: number, changes: readonly Change[], pairs: number): number {
     const column = this.plan.on?.[input];
     if (column === undefined) return changes.length;
@@ -50,7 +50,10 @@ export class Operators {
     return over < 0 ? changes.length : Math.max(1, over);
   }
 
-  /** How the result changes. Null: it has too many rows, and is of no more use. */
+  /**
+   * Applies changes from one input, and returns the changes to the result. Returns null if the state exceeds its row limits, after which
+   * the operators are unusable.
+   */
   take(input: number, changes: readonly Change[]): Change[] | null {
     const { where, groupBy, columns } = this.plan;
     const places = columns.map(({ of }) => of);
@@ -117,7 +120,9 @@ export class Operators {
     });
   }
 
-  /** A row of `groups` is the key followed by the sum of all its deltas. */
+  /**
+   * Applies a delta to a group, and returns the changes to the result. A row of `groups` is the key followed by the sum of all its deltas.
+   */
   private updateGroup({ key, terms }: GroupDelta): Change[] {
     const groups = this.table('groups');
     const before = groups.find(key)[0]?.row.slice(key.length) ?? [];

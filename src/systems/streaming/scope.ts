@@ -3,7 +3,7 @@ import type { CommitScope, ViewName } from '../../model/streaming/spec.ts';
 import { upstreamsOf } from './version.ts';
 import type { StoredView, Version } from './version.ts';
 
-/** The views in groups that commit and restart together, each in the order given. */
+/** Partitions views into the groups that commit and restart together. Each group is sorted by view id. */
 export function groupsOf(views: readonly StoredView[], scope: CommitScope): StoredView[][] {
   let groups: StoredView[][] = [];
   for (const view of views) {
@@ -22,7 +22,9 @@ function belongTogether(earlier: StoredView, view: StoredView, scope: CommitScop
   );
 }
 
-/** An epoch means the same cut in both. Else the reader takes what is committed, and nobody waits for it. */
+/**
+ * True if an epoch is the same consistent cut in both views. Otherwise the reader takes whatever is committed, and nothing waits for it.
+ */
 export function isTied(upstream: StoredView, reader: StoredView, { params }: Version): boolean {
   if (reader.lost.includes(upstream.name)) return false;
   return params.scope === 'global' || databaseOfView(upstream.name) === databaseOfView(reader.name);
@@ -32,12 +34,12 @@ export function tiedUpstreams(view: StoredView, version: Version): StoredView[] 
   return upstreamsOf(view, version).filter((upstream) => isTied(upstream, view, version));
 }
 
-/** Those that send it their changes through a channel, once it has joined its graph. */
+/** Returns the upstream views that send their changes to `view` through a channel, once it has joined its graph. */
 export function channelUpstreams(view: StoredView, version: Version): StoredView[] {
   return version.params.scope === 'view' ? [] : tiedUpstreams(view, version);
 }
 
-/** The groups that restart when the actors of these views are gone. */
+/** Returns the groups of views that restart when the actors of the `failed` views are lost. */
 export function whoRestarts(failed: readonly ViewName[], { views, params }: Version): StoredView[][] {
   const groups = groupsOf(views, params.isolation ? params.scope : 'global');
   return groups.filter((group) => group.some(({ name }) => failed.includes(name)));

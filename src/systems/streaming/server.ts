@@ -4,7 +4,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { StreamingSpec } from '../../model/streaming/spec.ts';
 import type { ActorContext, QueuedWork } from '../../sim/actor.ts';
 
-/** What every process of a cluster is started with. */
+/** The configuration that every process of a streaming cluster starts with. */
 export interface Env {
   readonly spec: StreamingSpec;
   readonly rules: RuleSet;
@@ -20,7 +20,7 @@ export abstract class StreamServer {
   }
 
   worked(): void {
-    // Work is timed by timers: a lane would stay busy for an actor that was closed.
+    // Work is simulated with timers, because a CPU lane would stay busy for an actor that was closed.
   }
 
   clone(): this {

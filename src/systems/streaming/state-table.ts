@@ -2,7 +2,7 @@ import { hash32 } from '../../base/hash.ts';
 import type { Row } from '../../model/streaming/spec.ts';
 import type { Change } from './msg.ts';
 
-/** A multiset of rows, or the difference of two: changes that undo each other leave nothing. */
+/** A multiset of rows, or the difference between two multisets. Changes that cancel each other leave no entry. */
 export class Bag {
   private readonly entries = new Map<string, Change>();
 
@@ -27,7 +27,7 @@ export class Bag {
   }
 }
 
-/** State of an operator: rows that are found by some of their columns, and how they changed since the last checkpoint. */
+/** The state of an operator: rows indexed by key columns, and their changes since the last checkpoint. */
 export class StateTable {
   count = 0;
   dirty = new Bag();
@@ -49,7 +49,7 @@ export class StateTable {
     return this.byKey.get(JSON.stringify(key))?.all ?? [];
   }
 
-  /** How many rows `find` would return. */
+  /** Returns the number of rows that `find` would return. */
   matches(key: Row): number {
     return this.byKey.get(JSON.stringify(key))?.size ?? 0;
   }

@@ -10,11 +10,11 @@ import { Bag } from './state-table.ts';
 
 export interface Cursor {
   readonly position: FeedPosition;
-  /** A table reads on at these offsets of the partitions; another view has read so many rows of the snapshot of each input. */
+  /** For a table, the offset to resume from in each partition. For another view, the number of snapshot rows read from each input. */
   readonly offsets: readonly number[];
 }
 
-/** An object. The changes of `rows` are the view's log: it is no second copy. */
+/** The object that a checkpoint uploads. The changes of its table `rows` also serve as the view's log, which has no separate copy. */
 export interface StateObject {
   readonly epoch: Epoch;
   readonly cursor: Cursor;
@@ -25,7 +25,7 @@ export interface StateObject {
   }[];
 }
 
-/** A table from a whole object and those after it. */
+/** Rebuilds a state table from an object with the full state and the incremental objects after it. */
 export function tableIn(objects: readonly StateObject[], table: TableName): Change[] {
   const parts = objects.flatMap(({ tables }) => tables.filter(({ name }) => name === table));
   return new Bag(parts.flatMap(({ whole, changes }) => whole ?? changes)).all;
@@ -37,7 +37,7 @@ const ATTEMPT_US = 8 * US_PER_S;
 const BACKOFF_US = US_PER_S;
 const BACKOFF_MAX_US = 10 * US_PER_S;
 
-/** A request is to be sent, or the attempt with this id has timed out. */
+/** Fires when the attempt with this id is to be sent, or has timed out. */
 export interface StorageTimer {
   readonly kind: 'stream.storage';
   readonly id: number;
@@ -49,14 +49,14 @@ interface Attempt {
   readonly sent: boolean;
 }
 
-/** Requests of one reader or writer to the object store. A get is repeated until it is answered. */
+/** The object store client of one reader or writer. It retries a get until it has a response. */
 export class StorageClient {
-  /** Each attempt has an id of its own, so that an answer that comes too late is dropped. */
+  /** The outstanding attempts by id. Each attempt has a new id, so that a late response is dropped. */
   private readonly requests = new Map<number, Attempt>();
-  /** Null: there is no such object. */
+  /** The fetched objects by path. The value is null if the object does not exist. */
   private readonly bodies = new Map<string, string | null>();
 
-  /** A put has failed for good. */
+  /** True if a put has failed permanently. */
   failed = false;
 
   constructor(private readonly spec: StreamingSpec) {}
@@ -85,7 +85,7 @@ export class StorageClient {
     );
   }
 
-  /** Asks for those that nobody has asked for; true when all are answered. */
+  /** Requests the objects that are neither fetched nor already requested. Returns true if all have been fetched. */
   fetch(paths: readonly string[], ctx: ActorContext): boolean {
     const missing = paths.filter((path) => !this.bodies.has(path));
     for (const path of missing)
@@ -94,7 +94,7 @@ export class StorageClient {
     return missing.length === 0;
   }
 
-  /** Of fetched paths; null when one of them is gone. */
+  /** Returns the fetched objects at `paths`, or null if one of them does not exist. */
   read(paths: readonly string[]): StateObject[] | null {
     const bodies = paths.flatMap((path) => this.bodies.get(path) ?? []);
     return bodies.length < paths.length ? null : bodies.map((body) => JSON.parse(body) as StateObject);
@@ -138,7 +138,7 @@ export class StorageClient {
     this.ask({ ...request, id: requestId(ctx) }, ctx, failures + 1, waitUs);
   }
 
-  /** The service time passes before the request leaves, so that requests overlap as they do in a real object store. */
+  /** Schedules a request. The service time passes before it is sent, so that requests overlap as they do in a real object store. */
   private ask(request: ObjectRequest, ctx: ActorContext, failures = 0, waitUs = this.spec.storeUs): void {
     this.requests.set(request.id, { request, failures, sent: false });
     const timer: StorageTimer = { kind: 'stream.storage', id: request.id };
@@ -148,7 +148,7 @@ export class StorageClient {
 
 const HALF_ID = 1 << 24;
 
-/** Random, so that no answer to a former actor or process is taken for one's own. */
+/** Returns a random request id, so that a response to an earlier actor or process matches no current request. */
 export function requestId(ctx: ActorContext): number {
   const rng = ctx.rng('requests');
   return rng.below(HALF_ID) * HALF_ID + rng.below(HALF_ID);

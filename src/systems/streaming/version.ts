@@ -10,36 +10,36 @@ import type { Upload } from './msg.ts';
 
 export interface Checkpoint extends Upload {
   readonly epoch: Epoch;
-  /** When its epoch ended. Epochs come from a wall clock, which may step. */
+  /** The simulated time at which the epoch ended. The epoch itself is read from a wall clock, which may jump. */
   readonly atUs: number;
 }
 
 export interface StoredView extends ViewDefinition {
-  /** A name can be used again. */
+  /** The view's unique id. Its name may be reused after a drop. */
   readonly id: number;
   readonly creating: boolean;
-  /** The dropped node that it was on before. */
+  /** The dropped node that the view was moved from. */
   readonly movedFrom?: number;
-  /** Rows of its snapshot, until it has committed all of them. */
+  /** The number of rows in the view's initial snapshot, until the view has committed all of them. Otherwise null. */
   readonly snapshotRows: number | null;
   readonly committed: Epoch;
-  /** Oldest first; the first is a whole one. */
+  /** The retained checkpoints, oldest first. The first contains the full state. */
   readonly history: readonly Checkpoint[];
-  /** Its log has the changes after this epoch. */
+  /** The epoch after which the view's log has all changes. */
   readonly logFrom: Epoch;
-  /** By input: the epoch up to which it has read that view. */
+  /** By input, the epoch up to which this view has read the upstream view. */
   readonly cursors: readonly Epoch[];
-  /** Inputs whose log was truncated beyond the cursor. */
+  /** The inputs whose log was truncated beyond this view's cursor. */
   readonly lost: readonly ViewName[];
-  /** What a second of changes has lately cost its actor. */
+  /** The actor's recent processing time per second of input. */
   readonly loadUs: number;
 }
 
-/** All that is durable at meta. A commit replaces it. */
+/** Meta's durable state. Each commit replaces it. */
 export interface Version {
   readonly id: number;
   readonly params: SystemParams;
-  /** Each after those that it reads. */
+  /** The views, each after the views that it reads. */
   readonly views: readonly StoredView[];
   readonly nextViewId: number;
 }
@@ -75,7 +75,7 @@ export function isReadable(view: StoredView): boolean {
   return !view.creating && view.committed > 0;
 }
 
-/** The views that it reads, by input. */
+/** Returns the views that `view` reads, by input. */
 export function upstreamsOf(view: ViewDefinition, version: Version): StoredView[] {
   return isTable(view) ? [] : view.plan.inputs.map((name) => viewOf(version, name));
 }
@@ -88,19 +88,19 @@ export function readersOf({ name }: StoredView, { views }: Version): StoredView[
   return views.filter(({ plan, lost }) => plan.inputs.includes(name) && !lost.includes(name));
 }
 
-/** These views and all that depend on them. */
+/** Returns the named views and all views that depend on them. */
 export function withDependents(names: readonly ViewName[], { views }: Version): ViewName[] {
   const found = new Set(names);
   for (const { name, plan } of views) if (plan.inputs.some((input) => found.has(input))) found.add(name);
   return [...found];
 }
 
-/** Before its first epoch, a view being created stands at its snapshot. */
+/** Returns the epoch that a view has reached. For a new view before its first commit, that is the epoch of its snapshot. */
 export function epochOf(view: StoredView): Epoch {
   return Math.max(view.committed, ...view.cursors);
 }
 
-/** The oldest epoch that a query can still read; 0 while there is none. */
+/** Returns the oldest epoch that a query can still read, or 0 if there is none. */
 export function safeEpochOf({ history }: StoredView): Epoch {
   return history[0]?.epoch ?? 0;
 }
@@ -109,7 +109,7 @@ export function checkpointsAfter({ history }: StoredView, after: Epoch): readonl
   return history.slice(history.findLastIndex(({ epoch }) => epoch <= after) + 1);
 }
 
-/** The objects that make up a view as of an epoch. */
+/** Returns the paths of the objects that make up a view as of an epoch. */
 export function pathsAt({ history }: StoredView, at: Epoch): string[] {
   const upTo = history.filter(({ epoch }) => epoch <= at);
   return upTo.slice(upTo.findLastIndex(({ whole }) => whole)).map(({ path }) => path);
@@ -119,7 +119,7 @@ export function logBytesOf(view: StoredView): number {
   return checkpointsAfter(view, view.logFrom).reduce((sum, { logBytes }) => sum + logBytes, 0);
 }
 
-/** The view has every change of the changefeed up to here. */
+/** Returns the ts up to which the view contains every change of the changefeed. */
 export function upToTsOf({ history }: StoredView): Ts {
   const lowest = (position: FeedPosition[number]): Ts => {
     if (position === null) return TS_ZERO;
@@ -140,7 +140,7 @@ export function isOverloaded({ loadUs }: StoredView): boolean {
   return loadUs >= US_PER_S;
 }
 
-/** How far a view is that is being created, or catches up. */
+/** Returns the progress of a view that is being created or is catching up. */
 export function progressOf(view: StoredView, version: Version): ViewHoldReason {
   const { name, lost, snapshotRows, history } = view;
   const left = history.at(-1)?.left;

@@ -6,15 +6,15 @@ import type { ActorId, BarrierComplete, Collected, InjectBarrier } from '../msg.
 
 interface Failure {
   readonly actor: ActorId;
-  /** The id of its view. */
+  /** The id of the failed actor's view. */
   readonly view: number;
   readonly cause: RestartCause;
   readonly culprit: string;
 }
 
 /**
- * A compute node's side of unary barrier calls (docs/protocols/streaming.md#stream-or-unary-calls). The node can only answer, so it keeps what
- * its actors report, and why they failed, until meta asks.
+ * A compute node's side of unary barrier calls (docs/protocols/streaming.md#stream-or-unary-calls). The node can only respond to calls, so
+ * it keeps its actors' reports and failures until meta asks for them.
  */
 export class BarrierCalls {
   private open: readonly BarrierComplete[] = [];
@@ -41,12 +41,12 @@ export class BarrierCalls {
     this.failures = [...this.failures.filter(({ view }) => view !== failure.view), failure];
   }
 
-  /** Meta has given up this actor, and need not be told of its failure. */
+  /** Forgets the failure of an actor that meta has closed, since meta no longer needs it. */
   onClosed(id: ActorId): void {
     this.failures = this.failures.filter(({ actor }) => actor !== id);
   }
 
-  /** Answers each BarrierComplete whose actors have all reported, or of which one has failed. */
+  /** Responds to each BarrierComplete whose actors have all reported, or one of whose actors has failed. */
   answer(running: ReadonlyMap<ActorId, unknown>, ctx: ActorContext): void {
     this.reports = this.reports.filter(({ actor }) => running.has(actor));
     this.open = this.open.filter(({ epoch, actors }) => {
@@ -60,7 +60,7 @@ export class BarrierCalls {
     });
   }
 
-  /** A call about a failed actor ends with that error, which names all actors that it took down. */
+  /** Fails a call if one of its actors has failed, and returns true if so. The error lists all actors that failed for the same reason. */
   private refuse(ids: readonly ActorId[], ctx: ActorContext): boolean {
     const first = this.failures.find(({ actor }) => ids.includes(actor));
     if (first === undefined) return false;

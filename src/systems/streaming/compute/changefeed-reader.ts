@@ -18,7 +18,7 @@ const FETCH_TIMEOUT_US = 2 * US_PER_S;
 interface Upsert {
   readonly ts: Ts;
   readonly id: number;
-  /** Null: deleted. */
+  /** The new row, or null for a delete. */
   readonly row: Row | null;
 }
 
@@ -30,8 +30,9 @@ interface CanalEvent {
 }
 
 /**
- * Null for a watermark, another protocol, another table, and a schema change: RisingWave cannot parse one, and goes on. Columns go by name,
- * so a new one is ignored and a missing one is NULL (risingwave: src/connector/src/parser/canal/simd_json_parser.rs).
+ * Parses a message into an upsert. Returns null for a watermark, another protocol, another table, or a schema change, which RisingWave
+ * cannot parse and skips. Columns are matched by name, so a new one is ignored and a missing one is NULL (risingwave:
+ * src/connector/src/parser/canal/simd_json_parser.rs).
  */
 export function upsertIn(
   { value, changes: [change] }: QueueRecord,
@@ -52,14 +53,17 @@ export function upsertIn(
   return { ts: change.ts, id: Number(row[0]), row: type === 'DELETE' ? null : row };
 }
 
-/** Reads a topic in Canal-JSON. Rows wait for a watermark of every partition, then go in by commit ts: whole transactions, once. */
+/**
+ * Reads a changefeed's topic in Canal-JSON. It buffers rows until the watermarks of all partitions cover them, and then applies them to the
+ * table in commit ts order: in whole transactions, exactly once.
+ */
 export class ChangefeedReader {
   private watermarks: readonly Ts[] = [];
-  /** By commit ts. */
+  /** The buffered rows, sorted by commit ts. */
   private held: readonly (Upsert & { readonly partition: number; readonly offset: number })[] = [];
   private asked: { readonly id: number; readonly atUs: number } | null = null;
 
-  /** `position`: every change up to here has gone in, and no later one. */
+  /** `position` is the ts up to which every change has been applied to the table. No later change has been. */
   constructor(
     private readonly env: Env,
     private readonly plan: Plan,
@@ -67,7 +71,7 @@ export class ChangefeedReader {
     private fetched: readonly number[],
   ) {}
 
-  /** Where to read on after a restart: at the oldest row that has not gone in. */
+  /** By partition, the offset to resume from after a restart: that of the oldest row not yet applied. */
   get offsets(): number[] {
     return this.fetched.map((end, i) =>
       this.held.reduce(
@@ -81,7 +85,7 @@ export class ChangefeedReader {
     return this.watermarks.reduce(minTs, this.watermarks[0] ?? TS_ZERO);
   }
 
-  /** Rows that may go in. */
+  /** The number of buffered rows that may be applied now. */
   get readyRows(): number {
     if (!ruleOn(this.env.rules, 'R-STREAM-WATERMARK')) return this.held.length;
     return this.countUpTo(this.watermark);
@@ -109,7 +113,7 @@ export class ChangefeedReader {
     const arrived = partitions.flatMap((records, partition) =>
       records.flatMap((record, i) => {
         const upsert = upsertIn(record, this.plan);
-        // What a changefeed sends again is dropped.
+        // Drop the rows that the changefeed has sent again.
         if (upsert === null || upsert.ts <= this.position) return [];
         return [{ ...upsert, partition, offset: (this.fetched[partition] ?? 0) + i }];
       }),
@@ -121,13 +125,13 @@ export class ChangefeedReader {
     this.fetched = partitions.map((records, i) => (this.fetched[i] ?? 0) + records.length);
   }
 
-  /** About `wanted` rows, up to the end of a transaction. */
+  /** Returns the size of the next chunk: up to `wanted` ready rows, extended to the end of a transaction. */
   chunk(wanted: number): number {
     const last = this.held[Math.min(wanted, this.readyRows) - 1];
     return last === undefined ? 0 : this.countUpTo(last.ts);
   }
 
-  /** The next chunk as changes. Old values come from the table. */
+  /** Removes the next chunk from the buffer, and returns it as changes. The old values are read from `table`. */
   take(wanted: number, table: StateTable): Change[] {
     const taken = this.held.slice(0, this.chunk(wanted));
     this.held = this.held.slice(taken.length);

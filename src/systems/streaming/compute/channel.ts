@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../model/ids.ts';
 import type { ActorId, Change, ChannelItem, Outlet } from '../msg.ts';
 
-/** The sending end of a channel. It sends rows only for credit, which the receiver gives back when it has processed them. */
+/** The sending end of a channel. Each row that it sends uses up credit, which the receiver returns when it has processed the row. */
 export class Output {
   readonly waiting: ChannelItem[] = [];
   sent = 0;
@@ -15,7 +15,7 @@ export class Output {
     if (changes.length > 0) this.waiting.push({ is: 'rows', changes });
   }
 
-  /** What may leave now. */
+  /** Removes and returns the next item that may be sent now. Rows need credit. */
   next(): ChannelItem | undefined {
     if (this.waiting[0]?.is !== 'rows') return this.waiting.shift();
     if (this.credit === 0) return undefined;
@@ -25,18 +25,18 @@ export class Output {
   }
 }
 
-/** Of a log, an epoch is only named until the reader has fetched it. */
+/** An item in an actor's input queue. An epoch of a log is only an object's path until the reader has fetched it. */
 export type InputItem =
   | ChannelItem
   | { readonly is: 'object'; readonly path: string; readonly changes: number };
 
-/** What waits in front of an actor, whether it comes from a channel, a log or a snapshot. */
+/** One input queue of an actor. It is fed by a channel, a log or a snapshot. */
 export class Input {
   readonly items: InputItem[] = [];
-  /** The other end, once something has come through a channel. */
+  /** The sending actor, or null until something has arrived through a channel. */
   sender: { readonly process: ProcessId; readonly actor: ActorId } | null = null;
   received = 0;
-  /** The barrier at its head has been traced. */
+  /** True if a barrier is at the head of the queue, and alignment has registered it. */
   arrived = false;
 
   get rows(): number {
@@ -53,7 +53,7 @@ export function rowsIn(items: readonly InputItem[]): number {
   return rows;
 }
 
-/** Removes at most `count` rows from the item at `place`. */
+/** Removes and returns at most `count` rows of the item at index `place`. */
 export function takeRows(items: InputItem[], place: number, count: number): readonly Change[] {
   const item = items[place];
   if (item?.is !== 'rows') return [];

@@ -20,13 +20,13 @@ const BEAT = { kind: 'stream.beat' } as const;
 /** A compute node: it runs the actors that meta has opened on it, and keeps nothing on disk. */
 export class ComputeNode extends StreamServer implements Actor {
   readonly actors = new Map<ActorId, StreamActor>();
-  /** By id of a view that was slowed. That is in the nature of its work, so it outlasts a crash and a move. */
+  /** By view id, the cost per row of each view that was slowed. The cost belongs to the view's work, so it survives a crash and a move. */
   private costs = new Map<number, number>();
-  /** Null where meta keeps a stream open to this node. */
+  /** The state of unary barrier calls, or null if meta keeps a stream open to this node. */
   private readonly calls =
     this.env.spec.barrierRpc === 'unary' ? new BarrierCalls(metaProcessOf(this.env.spec.id)) : null;
   private uploadFails = false;
-  /** An actor has sent to another of this node. */
+  /** True if an actor has sent a message to another actor on this node, so that `run` needs another pass. */
   private posted = false;
 
   start(ctx: ActorContext): void {
@@ -34,7 +34,7 @@ export class ComputeNode extends StreamServer implements Actor {
     this.beat(ctx);
   }
 
-  /** A view's cost is no state of the system, so every node knows it without a message. */
+  /** Sets a view's cost per row. The cost is a parameter of the simulation, so every node learns it without a message. */
   setCost(view: number, rowUs: number): void {
     this.costs.set(view, rowUs);
     for (const actor of this.actors.values()) actor.rowUs = this.rowUsOf(actor.opening.view);
@@ -130,7 +130,7 @@ export class ComputeNode extends StreamServer implements Actor {
     this.checkUploads(ctx);
   }
 
-  /** All actors of a node share its uploader, which stops at its first failure. */
+  /** Fails all actors of the node if an upload has failed. They share one uploader, which stops at its first failure. */
   private checkUploads(ctx: ActorContext): void {
     if ([...this.actors.values()].some(({ state }) => state.storage.failed))
       this.fail([...this.actors.values()], 'upload', ctx.self, ctx);
@@ -169,7 +169,7 @@ export class ComputeNode extends StreamServer implements Actor {
     const actors: ActorId[] = [];
     for (const { id: actor, isRunning, opening } of failed) {
       this.actors.delete(actor);
-      // Before an actor runs, its failure is the answer to the call that opened it. A broken channel cannot wait for a call: its
+      // Before an actor runs, its failure is the response to the call that opened it. A broken channel is also reported at once: its
       // receiver never collects the lost barriers, so meta may have reached its limit of barriers in flight and call no more.
       if (this.calls === null || !isRunning || cause === 'channel') actors.push(actor);
       else this.calls.onFailed({ actor, view: opening.view.id, cause, culprit });

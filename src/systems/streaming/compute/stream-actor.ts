@@ -16,7 +16,7 @@ import { Input, Output, takeRows } from './channel.ts';
 import { ChangefeedReader } from './changefeed-reader.ts';
 import { ViewState } from './view-state.ts';
 
-/** An actor looks for barriers after so much work at the latest, unless one row takes longer. */
+/** The most work that an actor does between two checks for barriers, unless a single row takes longer. */
 const CHUNK_US = 100 * US_PER_MS;
 
 export interface ChunkTimer {
@@ -27,11 +27,12 @@ export interface ChunkTimer {
   readonly rows: number;
 }
 
-/** Sends to an actor on this node or another. */
+/** Sends a message to an actor on this node or another. */
 export type Post = (to: ProcessId, message: ToActor) => void;
 
 /**
- * Runs one view. Meta tells every actor of each barrier; the actor passes it when it stands at the head of all inputs.
+ * The actor that maintains one view. Meta injects each barrier into every actor, and the actor passes the barrier on once it is at the head
+ * of all inputs.
  *
  *     changefeed, channel, log or snapshot ──▶ inputs ──▶ operators ──▶ outputs
  *                                                      └── at a checkpoint: upload ──▶ collected
@@ -41,14 +42,14 @@ export class StreamActor {
   readonly inputs: readonly Input[];
   outputs: readonly Output[] = [];
   reader: ChangefeedReader | null = null;
-  /** Injected and not passed. */
+  /** The barriers that were injected and that the actor has not yet passed. */
   readonly barriers: Barrier[] = [];
   busy = false;
   held = false;
   failure: RestartCause | null = null;
   private phase: 'loading' | 'loaded' | 'running' = 'loading';
   private cursor: Cursor = { position: [], offsets: [] };
-  /** Passed and not reported. */
+  /** The barriers that the actor has passed and not yet reported to meta. */
   private readonly passed: { readonly epoch: Epoch; readonly upload: Upload | null }[] = [];
   private workUs = 0;
 
@@ -69,22 +70,22 @@ export class StreamActor {
     return this.reader?.readyRows ?? this.inputs.reduce((sum, { rows }) => sum + rows, 0);
   }
 
-  /** Meta has connected it, and gives it barriers. */
+  /** True once meta has connected the actor, and sends it barriers. */
   get isRunning(): boolean {
     return this.phase === 'running';
   }
 
-  /** It has passed a checkpoint whose object is not durable yet. */
+  /** True if the actor has passed a checkpoint whose object is not yet durable. */
   get isUploading(): boolean {
     return this.passed.length > 0;
   }
 
-  /** The channel that is full. */
+  /** The receiver of an output channel that is full, if there is one. */
   get blockedBy(): Outlet | undefined {
     return this.outputs.find(({ waiting }) => waiting.length > 0)?.to;
   }
 
-  /** It has this barrier, and has not reported it yet. */
+  /** True if the actor has received the barrier of `epoch`, and has not yet reported it. */
   isUnreported(epoch: Epoch): boolean {
     return [...this.barriers, ...this.passed].some((each) => each.epoch === epoch);
   }
@@ -103,7 +104,7 @@ export class StreamActor {
     }
   }
 
-  /** Does all that takes no time, and begins the next chunk. */
+  /** Does all work that takes no simulated time, and begins the next chunk. */
   run(post: Post, collected: (report: Collected) => void, ctx: ActorContext): void {
     if (this.phase === 'loading') this.load(ctx);
     if (this.phase !== 'running') return;
@@ -164,7 +165,7 @@ export class StreamActor {
         offsets,
       );
     for (const [i, objects] of snapshots.entries()) {
-      // The same objects give the same order, so a count says where to go on.
+      // The same objects always give the same order of rows, so a row count is enough to resume.
       const changes = tableIn(objects, 'rows')
         .flatMap(({ row, weight }) => Array.from({ length: weight }, () => ({ row, weight: 1 })))
         .slice(offsets[i] ?? 0);
@@ -174,7 +175,9 @@ export class StreamActor {
     ctx.send(metaProcessOf(this.env.spec.id), sized({ kind: 'stream.opened', actor: this.id }));
   }
 
-  /** A new receiver has this view as of its last checkpoint, so its channel begins with what has changed since. */
+  /**
+   * Sets the actor's outputs. A new receiver has this view as of its last checkpoint, so its channel begins with the changes since then.
+   */
   private connect(outlets: readonly Outlet[]): void {
     this.phase = 'running';
     this.outputs = outlets.map((to) => {
@@ -190,7 +193,10 @@ export class StreamActor {
     return this.outputs.find(({ to }) => to.actor === actor && to.input === input);
   }
 
-  /** A reader of a log makes the barriers of that input itself. */
+  /**
+   * Queues a barrier from meta. For an input that reads a log, it also queues the log's objects and the barrier, since no channel delivers
+   * them.
+   */
   private inject(barrier: Barrier): void {
     this.barriers.push(barrier);
     for (const [i, { items }] of this.inputs.entries()) {
@@ -201,7 +207,7 @@ export class StreamActor {
     }
   }
 
-  /** Only the first epochs are in memory, however far behind the reader is. */
+  /** Fetches the next objects of an input's log. Only `logBufferEpochs` epochs are in memory, however far behind the reader is. */
   private readLog({ items, sender }: Input, ctx: ActorContext): void {
     const { storage } = this.state;
     let room = sender === null ? this.env.spec.logBufferEpochs : 0;
@@ -253,7 +259,7 @@ export class StreamActor {
     return this.inputs.every(({ arrived }) => arrived);
   }
 
-  /** Takes the barrier from every input. */
+  /** Removes the barrier from the head of every input, and advances the cursor to it. */
   private moveCursor(): void {
     const position = this.inputs.map((input, i) => {
       const head = input.items.shift();
@@ -279,7 +285,7 @@ export class StreamActor {
     const { reader } = this;
     if (reader !== null && !this.held) {
       const rows = reader.chunk(wanted);
-      // A watermark without rows moves the position too.
+      // A watermark without rows also advances the position.
       if (rows > 0 || reader.position < reader.watermark) return { input: 0, place: 0, rows };
     }
     for (const [input, { items }] of this.inputs.entries()) {
@@ -296,7 +302,7 @@ export class StreamActor {
     return null;
   }
 
-  /** In order, and a checkpoint only when its object is durable. */
+  /** Reports the passed barriers in order. A checkpoint is reported only when its object is durable. */
   private report(collected: (report: Collected) => void): void {
     for (let [first] = this.passed; first !== undefined; [first] = this.passed) {
       if (first.upload !== null && this.state.storage.awaits(first.upload.path)) return;

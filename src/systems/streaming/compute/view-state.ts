@@ -8,11 +8,11 @@ import { StorageClient, tableIn } from '../storage.ts';
 import type { Cursor, StateObject } from '../storage.ts';
 import { isTable } from '../version.ts';
 
-/** The state tables of one actor, and their way from and to the object store. */
+/** The state tables of one actor. It loads them from the object store, and saves them there. */
 export class ViewState {
   readonly operators: Operators;
   readonly storage: StorageClient;
-  /** Of the last checkpoint. */
+  /** The epoch of the last checkpoint. */
   epoch: Epoch = 0;
   private objects: number;
 
@@ -25,7 +25,7 @@ export class ViewState {
     this.objects = opening.state.length;
   }
 
-  /** What `load` needs. */
+  /** The paths of the objects that `load` needs. */
   get paths(): readonly string[] {
     const { state } = this.opening;
     return state.length === 0 || this.cursorPath === null ? state : [...state, this.cursorPath];
@@ -54,7 +54,7 @@ export class ViewState {
     return last?.cursor ?? { position: view.plan.inputs.map(() => null), offsets: [] };
   }
 
-  /** Begins to upload what has changed since the last checkpoint. */
+  /** Starts to upload the changes since the last checkpoint. */
   save(epoch: Epoch, cursor: Cursor, ctx: ActorContext): Omit<Upload, 'workUs' | 'left'> {
     const { actor, view } = this.opening;
     const { rows } = this.operators;
@@ -84,7 +84,10 @@ export class ViewState {
     };
   }
 
-  /** Without the rule a table saves its offsets by itself, as a consumer with auto-commit does. */
+  /**
+   * The path of a table's separately saved offsets, or null. Only without R-STREAM-CURSOR does a table save them apart from its state, like
+   * a consumer with auto-commit.
+   */
   private get cursorPath(): string | null {
     const { view } = this.opening;
     return isTable(view) && !ruleOn(this.env.rules, 'R-STREAM-CURSOR') ? `${view.name}/cursor.json` : null;

@@ -36,7 +36,7 @@ function said(ok: boolean, says: SqlOutcome): Outcome {
   return { ok, says, columns: [], rows: [] };
 }
 
-/** The statement that the session is busy with. */
+/** The statement that the session is executing. */
 class Running {
   atMeta = false;
   /** The epoch that a FLUSH waits for. */
@@ -51,7 +51,10 @@ class Running {
   ) {}
 }
 
-/** One SQL session, one statement at a time. Queries need only a version and the object store, so they go on during restarts. */
+/**
+ * The frontend: one SQL session, which runs one statement at a time. Queries need only a version and the object store, so they keep working
+ * during restarts.
+ */
 export class FrontendActor extends StreamServer implements Actor {
   version: Version | null = null;
   session: Session = { policy: 'involved-min', pinned: 0, seen: 0 };
@@ -104,7 +107,10 @@ export class FrontendActor extends StreamServer implements Actor {
     return new FrontendActor(this.env);
   }
 
-  /** FLUSH waits only for the session's database (risingwave: src/frontend/src/handler/flush.rs), and a monotone query for what it reads. */
+  /**
+   * Returns the views whose commits the current statement waits for. FLUSH waits only for the session's database (risingwave:
+   * src/frontend/src/handler/flush.rs), and a monotone query for the views that it reads.
+   */
   awaitedViews(): ViewName[] {
     const { running, version, session } = this;
     if (running === null || version === null) return [];
@@ -141,7 +147,7 @@ export class FrontendActor extends StreamServer implements Actor {
     return new Running(timeout.id, text, new StorageClient(this.env.spec));
   }
 
-  /** Null: it waits. */
+  /** Tries to finish a statement. Returns its outcome, or null if it must wait. */
   private attempt(running: Running, ctx: ActorContext): Outcome | null {
     const { version } = this;
     const parsed = parseSql(running.text);

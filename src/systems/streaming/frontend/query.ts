@@ -18,11 +18,11 @@ import type { Choice, Session } from './read-epoch.ts';
 export interface Query extends Choice {
   readonly plan: Plan;
   readonly version: number;
-  /** By input. */
+  /** By input, the paths of the objects to read. */
   readonly paths: readonly (readonly string[])[];
 }
 
-/** Null: it has to wait for a newer version. */
+/** Plans a query, and chooses its epochs and objects. The result is null if the query must wait for a newer version. */
 export function prepare(select: Select, version: Version, session: Session): Result<Query | null, SqlError> {
   const plan = planSelect(select, version.views);
   if (!plan.ok) return plan;
@@ -42,7 +42,7 @@ export function prepare(select: Select, version: Version, session: Session): Res
   return ok({ ...choice, plan: plan.value, version: version.id, paths });
 }
 
-/** Its objects have been fetched. */
+/** Computes the result of a query. Its objects must have been fetched. */
 export function evaluate({ plan, paths }: Query, storage: StorageClient): Result<StateTable, SqlError> {
   const operators = new Operators(plan);
   operators.begin();
@@ -55,7 +55,7 @@ export function evaluate({ plan, paths }: Query, storage: StorageClient): Result
   return ok(operators.rows);
 }
 
-/** In ascending order, so that two answers can be compared by eye. */
+/** Returns the first `count` rows in ascending order, so that two results can be compared by eye. */
 export function firstRows(table: StateTable, count: number): Row[] {
   const rows = table.all.flatMap(({ row, weight }) => Array.from({ length: weight }, () => row));
   return rows

@@ -6,17 +6,17 @@ import type { StoredView, Version } from '../version.ts';
 export interface Session {
   readonly policy: QueryPolicy;
   readonly pinned: Epoch;
-  /** The newest epoch that it has read. */
+  /** The newest epoch that the session has read. */
   readonly seen: Epoch;
 }
 
 export interface Choice {
-  /** One for each view of the query. */
+  /** The epoch to read, for each view of the query. */
   readonly epochs: readonly Epoch[];
   readonly why: QueryEpochReason;
 }
 
-/** The epoch at which a query reads these views. Null: it has to wait for a newer version. */
+/** Chooses the epochs at which a query reads `views`. Returns null if the query must wait for a newer version. */
 export function readEpoch(
   views: readonly StoredView[],
   version: Version,

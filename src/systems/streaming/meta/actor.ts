@@ -35,12 +35,14 @@ interface Tick {
   readonly round: number;
 }
 
-/** The coordinator. Its disk has the version and the number of its starts; after a crash it restarts every view. */
+/**
+ * The meta node, which coordinates the cluster. It persists the version and the number of its starts. After a crash it restarts every view.
+ */
 export class MetaActor extends StreamServer implements Actor {
   readonly state: MetaState;
   private readonly statements: { readonly id: number; readonly ddl: Ddl }[] = [];
   private serving = false;
-  /** Of the one timer that counts. */
+  /** The number of the current tick timer. Timers with an older number are ignored. */
   private round = 0;
   private sinceCheckpoint = 0;
   private commitFails = false;

@@ -5,14 +5,14 @@ import { namesOf } from './state.ts';
 import type { Job, MetaState, Pending } from './state.ts';
 
 /**
- * Meta's side of unary barrier calls (docs/protocols/streaming.md#stream-or-unary-calls). A view's share of a barrier goes through:
+ * Meta's side of unary barrier calls (docs/protocols/streaming.md#stream-or-unary-calls). For each view, a barrier has these stages:
  *
- *     injecting ──its node answers InjectBarrier──▶ injected ──so have all nodes: BarrierComplete──▶ collecting
+ *     injecting ──its node answers InjectBarrier──▶ injected ──all nodes have answered: BarrierComplete──▶ collecting
  *
  * Only the newest barrier of a view can be in the first two stages.
  */
 
-/** These views, by compute node. */
+/** Groups views by compute node. */
 export function byNode(views: readonly StoredView[]): [StoredView, ...StoredView[]][] {
   const nodes = new Map<number, [StoredView, ...StoredView[]]>();
   for (const view of views) {
@@ -23,7 +23,10 @@ export function byNode(views: readonly StoredView[]): [StoredView, ...StoredView
   return [...nodes.values()];
 }
 
-/** Separate calls may overtake each other, so the next barrier waits until this one is injected everywhere. */
+/**
+ * True if the job's newest barrier is not yet injected on all nodes. The next barrier must wait for that, since separate calls may overtake
+ * each other.
+ */
 export function isInjecting({ pending }: Job): boolean {
   return (pending.at(-1)?.stage ?? 'collecting') !== 'collecting';
 }
@@ -36,7 +39,7 @@ export function onInjected(meta: MetaState, barrier: number, actors: readonly Ac
   }
 }
 
-/** Calls BarrierComplete for each barrier that all of its nodes have taken. */
+/** Calls BarrierComplete for each barrier whose injection all of its nodes have acknowledged. */
 export function askForCompletion(meta: MetaState, ctx: ActorContext): void {
   for (const { pending } of meta.jobs.values()) {
     const newest = pending.at(-1);

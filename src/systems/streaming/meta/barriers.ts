@@ -11,7 +11,7 @@ import type { Job, MetaState, Pending } from './state.ts';
 
 type Due = Pick<Pending, 'epoch' | 'checkpoint' | 'atUs'>;
 
-/** Gives every graph the barriers that are due. Of the ticks that a graph had to skip, it gets the last. */
+/** Injects the barriers that are due into every graph. A graph that had to skip ticks gets a barrier for the last one only. */
 export function injectDue(meta: MetaState, ctx: ActorContext): void {
   for (const graph of meta.graphs)
     for (let due = nextBarrier(meta, graph, ctx); due !== null; due = nextBarrier(meta, graph, ctx))
@@ -25,7 +25,7 @@ function nextBarrier(meta: MetaState, graph: readonly StoredView[], ctx: ActorCo
   if (first === undefined || jobs.some(({ phase }) => phase !== 'running')) return null;
   if (jobs.some(isInjecting)) return null;
   if (jobs.every(({ pending }) => pending.length >= version.params.inFlightBarriers)) return null;
-  // Its snapshot may be incomplete for good.
+  // A new view that has lost an upstream log gets no barrier, since its snapshot may be permanently incomplete.
   if (first.committed === 0 && first.creating && first.lost.length > 0) return null;
   const job = meta.job(first);
   const ticked = Math.max(...jobs.map((each) => Math.max(each.ticked, each.injected)));
@@ -38,7 +38,7 @@ function nextBarrier(meta: MetaState, graph: readonly StoredView[], ctx: ActorCo
   return { epoch: meta.epoch, checkpoint: meta.checkpointEpoch > ticked, atUs };
 }
 
-/** A graph that reads logs gets each epoch of its upstream views, once all of them have committed it. */
+/** Returns the next barrier of a graph that reads logs. It gets each epoch of its upstream views, once all of them have committed it. */
 function following(upstreams: readonly StoredView[], { injected }: Job): Due | null {
   const [next] = upstreams
     .flatMap((upstream) => checkpointsAfter(upstream, injected)[0] ?? [])
@@ -96,7 +96,10 @@ function inject(meta: MetaState, graph: readonly StoredView[], due: Due, ctx: Ac
   else for (const view of graph) meta.tell(view, { kind: 'stream.inject', ...assignShare(view) }, ctx);
 }
 
-/** A reader whose log was truncated goes on passing barriers, and reads nothing. */
+/**
+ * Returns the part of an upstream log that `reader` reads for a barrier. A reader whose log was truncated reads nothing, but still passes
+ * barriers.
+ */
 function logRead(upstream: StoredView, reader: StoredView, after: Epoch, upTo: Epoch): LogRead {
   const last = upstream.history.findLast(({ epoch }) => epoch <= upTo);
   if (last === undefined || reader.lost.includes(upstream.name))
@@ -107,7 +110,7 @@ function logRead(upstream: StoredView, reader: StoredView, after: Epoch, upTo: E
   return { objects, upTo: last.epoch, position: last.position };
 }
 
-/** A view downstream that has reached the lag limit. Empty epochs do not count, or a held table would never go on. */
+/** Returns a downstream view that has reached the lag limit, if any. Empty epochs do not count, or a paused table would never resume. */
 export function laggardOf(view: StoredView, version: Version): StoredView | undefined {
   const { maxLagEpochs } = version.params;
   if (maxLagEpochs === 0) return undefined;
@@ -120,7 +123,7 @@ export function laggardOf(view: StoredView, version: Version): StoredView | unde
   return undefined;
 }
 
-/** True when the barrier is collected from all of its views now. */
+/** Records that an actor has collected a barrier. Returns true if all of the barrier's views have now collected it. */
 export function collect(meta: MetaState, { actor, epoch, upload }: Collected, ctx: ActorContext): boolean {
   const pending = meta.jobOf(actor)?.pending ?? [];
   const own = pending.find((each) => each.epoch === epoch);
@@ -138,7 +141,7 @@ export function collect(meta: MetaState, { actor, epoch, upload }: Collected, ct
   return true;
 }
 
-/** The oldest barrier of a view, if it is collected from all that have it and is the oldest of each. */
+/** Returns a view's oldest barrier, if all views that have it have collected it and have no older one. Otherwise returns null. */
 export function completed(meta: MetaState, view: StoredView): Pending | null {
   const [oldest] = meta.job(view).pending;
   if (oldest?.collected !== true) return null;
@@ -149,7 +152,7 @@ export function completed(meta: MetaState, view: StoredView): Pending | null {
     : null;
 }
 
-/** A barrier that is no checkpoint ends when it is collected. */
+/** Removes the collected barriers that are not checkpoints, since they need no commit. */
 export function retire(meta: MetaState): void {
   for (const view of meta.version.views)
     for (let done = completed(meta, view); done?.checkpoint === false; done = completed(meta, view))

@@ -10,14 +10,14 @@ import type { Version } from '../version.ts';
 export type Ddl = Extract<SystemStatement, { is: 'create' | 'drop' | 'alter' }>;
 type Changed = Result<{ readonly version: Version; readonly says: SqlOutcome }, SqlError>;
 
-/** What a statement makes of a version, in a cluster of so many compute nodes. */
+/** Returns the version that results from a DDL statement. `nodes` is the number of compute nodes. */
 export function applyDdl(ddl: Ddl, version: Version, nodes: number): Changed {
   if (ddl.is === 'create') return create(ddl.view, version, nodes);
   if (ddl.is === 'drop') return drop(ddl.view, ddl.cascade, version);
   return ok({ version: { ...version, params: { ...version.params, ...ddl.params } }, says: ['sql.done'] });
 }
 
-/** Its snapshot is what its upstream views have committed now; its cursors pin their logs from there. */
+/** Adds a view. Its snapshot is the committed state of its upstream views, and its cursors pin their logs from there on. */
 function create(spec: ViewSpec, version: Version, nodes: number): Changed {
   const defined = defineView(spec, version.views, nodes);
   if (!defined.ok) return defined;

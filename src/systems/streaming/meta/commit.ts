@@ -11,7 +11,7 @@ import { completed } from './barriers.ts';
 import { namesOf } from './state.ts';
 import type { MetaState, Pending } from './state.ts';
 
-/** One write of meta's disk: at most one checkpoint of each graph, or one statement. It also moves the views of dropped nodes. */
+/** One write to meta's disk: at most one checkpoint of each graph, or one DDL statement. It also moves the views of dropped nodes. */
 export interface Commit {
   readonly version: Version;
   readonly shares: readonly (Pending & { readonly name: ViewName })[];
@@ -19,7 +19,7 @@ export interface Commit {
   readonly sinceUs: number;
 }
 
-/** The partial checkpoint that can be cut now; null when nothing is ready. */
+/** Returns a commit of the checkpoints that are complete now, which may cover only some graphs, or null if nothing is ready. */
 export function cutCheckpoint(meta: MetaState): Omit<Commit, 'sinceUs'> | null {
   const shares: Commit['shares'][number][] = [];
   const views = meta.version.views.map((before) => {
@@ -56,7 +56,7 @@ function withCheckpoint(
   };
 }
 
-/** Without the log that no reader is owed, and the checkpoints that no query can ask for. */
+/** Returns the version without the log entries that no reader needs, and without the checkpoints that no query can ask for. */
 export function truncated(version: Version, { spec, rules }: Env): Version {
   const slowest = Math.min(
     ...version.views.filter(({ creating, lost }) => !creating || lost.length === 0).map(epochOf),

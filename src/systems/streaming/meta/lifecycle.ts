@@ -21,14 +21,14 @@ import { namesOf } from './state.ts';
 import type { MetaState } from './state.ts';
 
 /**
- * How meta starts, joins and restarts actors.
+ * The life cycle of actors: meta starts them, joins them to their graphs and restarts them.
  *
  *     closed ──back-off──▶ opening ──state loaded──▶ opened ──all of its graph──▶ running ──failure──▶ closed
  */
 
 const BACKOFF_BASE_US = 20 * US_PER_MS;
 const BACKOFF_MAX_US = 5 * US_PER_S;
-/** The causes that trouble leads to. */
+/** The coverage points of the restart causes that injected faults lead to. */
 const RESTART_MARKS: Partial<Record<RestartCause, CoveragePointId>> = {
   actor: 'stream.restart-by-actor',
   node: 'stream.restart-by-node',
@@ -83,7 +83,7 @@ function backoffUs(attempts: number, ctx: ActorContext): number {
   return ctx.rng('backoff').between(fullUs / 2, fullUs);
 }
 
-/** Moves every view on that is not yet running in its graph. */
+/** Advances the life cycle of every view that is not yet running in its graph. */
 export function bringUp(meta: MetaState, ctx: ActorContext): void {
   if ([...meta.jobs.values()].every(({ phase, joined }) => phase === 'running' && joined)) return;
   for (const group of groupsOf(meta.version.views, meta.version.params.scope)) {
@@ -125,7 +125,7 @@ function open(meta: MetaState, view: StoredView, ctx: ActorContext): void {
   meta.tell(view, { kind: 'stream.open', opening }, ctx);
 }
 
-/** It has all that its upstream views have committed, so channels can take over from their logs. */
+/** True if a view has read all that its upstream views have committed, so that channels can replace their logs. */
 function isLevel(meta: MetaState, view: StoredView): boolean {
   return channelUpstreams(view, meta.version).every(
     (upstream) => meta.job(upstream).joined && cursorOn(upstream, view) === upstream.committed,
@@ -143,7 +143,7 @@ function start(meta: MetaState, graph: readonly StoredView[], ctx: ActorContext)
   }
 }
 
-/** Tells a running actor to whom it sends. */
+/** Sends a running actor the list of its receivers. */
 export function connect(meta: MetaState, view: StoredView, ctx: ActorContext): void {
   const { phase, actor } = meta.job(view);
   if (phase !== 'running') return;
@@ -164,7 +164,10 @@ export function connect(meta: MetaState, view: StoredView, ctx: ActorContext): v
   meta.tell(view, { kind: 'stream.connect', actor, outlets }, ctx);
 }
 
-/** A view that has nearly caught up makes the next barrier of its graph wait, and joins when it is level. */
+/**
+ * Merges a view into its graph. Once the view has nearly caught up, the graph's next barrier waits. The view joins when it has caught up
+ * fully.
+ */
 function merge(meta: MetaState, view: StoredView, group: readonly StoredView[], ctx: ActorContext): void {
   const job = meta.job(view);
   const upstreams = channelUpstreams(view, meta.version);
@@ -184,7 +187,7 @@ function merge(meta: MetaState, view: StoredView, group: readonly StoredView[], 
     for (const upstream of upstreams) connect(meta, upstream, ctx);
     return;
   }
-  // Waiting helps only if the view gets level by the barriers that are already under way.
+  // Delaying the next barrier helps only if the barriers already in flight let the view catch up fully.
   const [epoch = 0, other = epoch] = upstreams.map(
     (upstream) =>
       meta.job(upstream).pending.findLast(({ checkpoint }) => checkpoint)?.epoch ?? upstream.committed,

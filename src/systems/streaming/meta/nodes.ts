@@ -7,9 +7,9 @@ import { namesOf } from './state.ts';
 import type { MetaState } from './state.ts';
 
 /**
- * Which compute nodes belong to the cluster (risingwave: src/meta/src/controller/cluster.rs).
+ * The membership of compute nodes in the cluster (risingwave: src/meta/src/controller/cluster.rs).
  *
- *     member ──silent for nodeTimeoutUs, or unregistered──▶ dropped ──its views have moved, and it is heard again──▶ member
+ *     member ──no heartbeat for nodeTimeoutUs, or unregistered──▶ dropped ──a heartbeat after its views have moved──▶ member
  */
 
 export interface Expiry {
@@ -17,10 +17,10 @@ export interface Expiry {
   readonly dueUs: number;
 }
 
-/** A timer that is later than this was held up by a pause of meta. */
+/** An expiry timer that fires more than this late was delayed by a pause of meta. */
 const LATE_US = 100_000;
 
-/** Meta keeps no heartbeat on disk, so each start counts anew. */
+/** Registers all compute nodes when meta starts. Heartbeats are not persisted, so every node's timeout starts over. */
 export function admitNodes(meta: MetaState, ctx: ActorContext): void {
   for (let node = 1; node <= meta.env.spec.computeNodes; node++) meta.heardUs.set(node, ctx.monotonicUs());
   awaitExpiry(meta, ctx);
@@ -28,7 +28,7 @@ export function admitNodes(meta: MetaState, ctx: ActorContext): void {
 
 export function onHeartbeat(meta: MetaState, node: number, ctx: ActorContext): void {
   if (!meta.heardUs.has(node)) {
-    // It joins empty, unless its views have nowhere else to go.
+    // A dropped node rejoins only after its views have moved away, unless there is no other node to move them to.
     if (meta.heardUs.size > 0 && meta.version.views.some((view) => view.node === node)) return;
     ctx.sometimes('stream.node-rejoined');
   }
@@ -38,7 +38,7 @@ export function onHeartbeat(meta: MetaState, node: number, ctx: ActorContext): v
 export function onExpiry(meta: MetaState, { dueUs }: Expiry, ctx: ActorContext): void {
   const nowUs = ctx.monotonicUs();
   for (const [node, heardUs] of [...meta.heardUs]) {
-    // Heartbeats may still be queued behind this timer.
+    // After a pause of meta, heartbeats may still be queued behind this timer, so the node's timeout starts over.
     if (nowUs - dueUs > LATE_US) meta.heardUs.set(node, nowUs);
     else if (nowUs - heardUs >= meta.env.spec.nodeTimeoutUs) dropNode(meta, node, ctx);
   }
@@ -54,7 +54,10 @@ function awaitExpiry({ heardUs, env }: MetaState, ctx: ActorContext): void {
   ctx.setTimer(expiry.dueUs - nowUs, expiry);
 }
 
-/** Its graphs stop now, and open as soon as the move is committed. Their earlier failures say nothing of the new node. */
+/**
+ * Drops a node from the cluster. Its graphs stop now, and reopen as soon as the move of its views is committed. Their back-off is reset,
+ * since earlier failures say nothing about the new node.
+ */
 export function dropNode(meta: MetaState, node: number, ctx: ActorContext): void {
   if (!meta.heardUs.delete(node)) return;
   const stranded = namesOf(meta.version.views.filter((view) => view.node === node));
@@ -66,7 +69,7 @@ export function hasViewsToMove({ heardUs, version }: MetaState): boolean {
   return heardUs.size > 0 && version.views.some(({ node }) => !heardUs.has(node));
 }
 
-/** Each view of a dropped node goes to the member that has the fewest by then. Nothing else is rebalanced. */
+/** Returns the version with each view of a dropped node moved to the member that then has the fewest views. Nothing else is rebalanced. */
 export function withViewsMoved(version: Version, { heardUs }: MetaState): Version {
   const views = [...version.views];
   const loadOf = (node: number) => views.filter((view) => view.node === node).length;

@@ -11,14 +11,14 @@ import { connect } from './lifecycle.ts';
 import { Job, namesOf } from './state.ts';
 import type { MetaState } from './state.ts';
 
-/** A commit is durable: meta acts on what differs from the version before, and tells the front end. */
+/** Publishes a commit that is durable: acts on the differences from the previous version, and sends the new version to the frontend. */
 export function publish(meta: MetaState, { version, shares }: Commit, ctx: ActorContext): void {
   const { stream, version: before } = meta;
   meta.version = version;
   for (const { name, barrier } of shares) {
     const view = viewOf(version, name);
     const job = meta.job(view);
-    // It may have been restarted meanwhile.
+    // The view may have restarted during the commit, which cleared its pending barriers.
     if (job.pending[0]?.barrier === barrier) job.pending.shift();
     ctx.sometimes('stream.snapshot-partly-committed', view.snapshotRows !== null);
     job.attempts = 0;
@@ -94,7 +94,7 @@ function traceCheckpoint(
     else ctx.trace({ kind: 'stream.committed', stream, view, epoch, prev, position, rows, digest });
 }
 
-/** Deletes the objects of a view before the first that is kept. */
+/** Deletes a view's objects that are older than `kept`, or all of them if `kept` is undefined. */
 function vacuum(stream: string, { history }: StoredView, kept: string | undefined, ctx: ActorContext): void {
   for (const { path } of history) {
     if (path === kept) return;

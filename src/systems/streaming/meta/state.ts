@@ -9,38 +9,40 @@ import type { Env } from '../server.ts';
 import type { StoredView, Version } from '../version.ts';
 import type { Commit } from './commit.ts';
 
-/** One view's share of a barrier that is injected and not yet committed. */
+/** Meta's record, for one view, of a barrier that is injected and not yet committed. */
 export interface Pending {
   readonly epoch: Epoch;
   readonly checkpoint: boolean;
-  /** All that got this barrier have the same number. */
+  /** The barrier's number, which is the same for all views that received it. */
   readonly barrier: number;
-  /** When the epoch ended, and when this view got the barrier. */
+  /** The time at which the epoch ended. */
   readonly atUs: number;
+  /** The time at which the barrier was injected into this view. */
   readonly injectedUs: number;
   readonly cursors: readonly Epoch[];
-  /** Of the unary calls; on a stream it is `collecting` from the start. */
+  /** The stage of the unary barrier calls. With a barrier stream, it is `collecting` from the start. */
   readonly stage: 'injecting' | 'injected' | 'collecting';
   readonly collected: boolean;
   readonly upload: Upload | null;
 }
 
-/** What meta has in memory of one view. */
+/** Meta's in-memory state for one view. */
 export class Job {
   phase: 'closed' | 'opening' | 'opened' | 'running' = 'closed';
   actor: ActorId = 0;
-  /** It is a part of its graph. Else it is a graph of its own, and catches up from the log. */
+  /** True if the view is part of its graph. Otherwise it forms a graph of its own, and catches up from the log. */
   joined = false;
-  /** The graphs of its upstream views get no barrier, so that it can join them. */
+  /** True while the graphs of the view's upstream views get no barriers, so that the view can join them. */
   merging = false;
-  /** Oldest first. */
+  /** The view's barriers in flight, oldest first. */
   pending: Pending[] = [];
-  /** As of the last barrier. */
+  /** The epoch of the last barrier that was injected. */
   injected: Epoch = 0;
+  /** By input, the epoch up to which the view will have read at that barrier. */
   cursors: readonly Epoch[] = [];
-  /** The last tick that it has been given. */
+  /** The epoch of meta's tick when the view last started or got a snapshot barrier. Its next barrier needs a later tick. */
   ticked: Epoch = 0;
-  /** Restarts since its last commit. */
+  /** The number of restarts since the view's last commit. */
   attempts = 0;
   opensAtUs = 0;
   restart: { readonly cause: RestartCause; readonly culprit: string; readonly atUs: number } | null = null;
@@ -50,10 +52,11 @@ export class MetaState {
   readonly jobs = new Map<ViewName, Job>();
   /** The compute nodes of the cluster by number, each with the time of its last heartbeat. */
   readonly heardUs = new Map<number, number>();
-  /** Of the last tick, and of the last one that asked for a checkpoint. All graphs take their epochs from this one line. */
+  /** The epoch of the last tick. All graphs take their epochs from this one sequence. */
   epoch: Epoch;
+  /** The epoch of the last tick that asked for a checkpoint. */
   checkpointEpoch: Epoch = 0;
-  /** One at a time, for all graphs. */
+  /** The commit in progress. There is one at a time, for all graphs together. */
   commit: Commit | null = null;
   nextActor = 0;
   nextBarrier = 0;
@@ -74,12 +77,12 @@ export class MetaState {
     return must(this.jobs.get(name), 'job');
   }
 
-  /** Undefined for an actor that was closed. */
+  /** Returns the job of an actor, or undefined if the actor was closed. */
   jobOf(id: ActorId): Job | undefined {
     return [...this.jobs.values()].find(({ actor }) => actor === id);
   }
 
-  /** Views that get their barriers together. */
+  /** The graphs: groups of views that get their barriers together. */
   get graphs(): StoredView[][] {
     const { views, params } = this.version;
     const alone = views.filter((view) => !this.job(view).joined);
@@ -96,7 +99,7 @@ export class MetaState {
     return this.job(reader).joined && channelUpstreams(reader, this.version).includes(upstream);
   }
 
-  /** The views that have this barrier, each with its share. */
+  /** Returns the views that have a barrier in flight, each with its record of that barrier. */
   sharesOf({ barrier }: Pending): { readonly view: StoredView; readonly share: Pending }[] {
     return this.version.views.flatMap((view) => {
       const share = this.job(view).pending.find((each) => each.barrier >= barrier);
