@@ -15,8 +15,9 @@ export interface BackupOptions extends BrOptions {
 
 interface BackupState extends BrState {
   readonly step: 'list' | 'copy' | 'meta';
-  /** Of the Region that was read last, and where the next one begins. */
+  /** The rows of the Region that was read last. */
   readonly rows: readonly BackupRow[];
+  /** The start key of the next Region, or null after the last. */
   readonly next: string | null;
 }
 
@@ -27,8 +28,8 @@ const LOCK_FILE = 'backup.lock';
  *
  *     folder free? ──▶ backup ts = now − safe interval, held against GC ──▶ lock file ──▶ a file per Region ──▶ backupmeta
  *
- * It is no snapshot. Each Region gives its newest live values at a moment of its own, so the files hold every change up to the backup ts,
- * some later ones, and no deletion.
+ * A backup is not a snapshot. Each Region returns its newest live values at a different time, so the files hold every change up to the
+ * backup ts, some later ones, and no deletions.
  */
 export class Backup extends Br<BackupOptions, BackupState> {
   constructor(options: BackupOptions) {
@@ -54,7 +55,7 @@ export class Backup extends Br<BackupOptions, BackupState> {
           0,
         );
         this.update({ step: 'copy', meta: { ...meta, backupTs } });
-        // A changefeed that starts there asks for one less.
+        // Hold GC at backup ts − 1, which is the safe point that a changefeed starting at the backup ts asks for.
         this.hold((backupTs - 1) as Ts, gcTtlUs, context);
         return;
       }

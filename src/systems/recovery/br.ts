@@ -12,11 +12,11 @@ import type { RawScan, RawScanResponse, ScannedRow, Unrouted } from '../tikv/msg
 import type { Reply, ToolOptions } from './tool.ts';
 import { Tool } from './tool.ts';
 
-/** What `tikv-br backup raw` and `restore raw` share. Their files are JSON here, SST and protocol buffers there. */
+/** The code that `tikv-br backup raw` and `restore raw` share. Their files are JSON here; the real ones are SSTs and protocol buffers. */
 
 export const BACKUP_META = 'backupmeta';
 
-/** Written last: without it there is no backup. */
+/** The contents of `backupmeta`. The file is written last, and a backup without it does not count. */
 export interface BackupMeta extends KeyRange {
   readonly backupTs: Ts;
   readonly files: readonly string[];
@@ -26,21 +26,21 @@ export type BackupRow = Required<ScannedRow>;
 
 export interface BrOptions extends ToolOptions {
   readonly folder: string;
-  /** User keys; '' is no bound. */
+  /** The start of the range, as a user key. In `startKey` and `endKey`, '' means unbounded. */
   readonly startKey: string;
   readonly endKey: string;
-  /** Infinity: no limit. */
+  /** The rate limit, or Infinity for none. */
   readonly bytesPerS: number;
   readonly checksum: boolean;
 }
 
 export interface BrState {
   readonly meta: BackupMeta;
-  /** Of what it has copied. */
+  /** The number of keys copied so far. `bytes` is their size, and `sum` their checksum. */
   readonly keys: number;
   readonly bytes: number;
   readonly sum: number;
-  /** Of the cluster, as far as that was read for the comparison; null before. */
+  /** The checksum of the cluster's rows that were read so far for verification, or null before verification starts. */
   readonly clusterSum: number | null;
 }
 
@@ -53,7 +53,7 @@ export function brStart({ startKey, endKey }: BrOptions): BrState {
 }
 
 export abstract class Br<Options extends BrOptions, State extends BrState> extends Tool<Options, State> {
-  /** Gets each reply until `finish`. */
+  /** Handles each reply until `finish` is called. */
   protected abstract work(reply: Reply, context: CaptureContext): void;
   protected abstract summary(): RecoveryEvent;
 
@@ -75,7 +75,7 @@ export abstract class Br<Options extends BrOptions, State extends BrState> exten
     return `s3://${this.options.folder}`;
   }
 
-  /** Reads one Region from `startKey` on, as it is at that moment. */
+  /** Reads the current contents of one Region, from `startKey` on. */
   protected scan(startKey: string, context: CaptureContext): void {
     const { endKey } = this.state.meta;
     const body: Unrouted<RawScan> = {
@@ -86,13 +86,13 @@ export abstract class Br<Options extends BrOptions, State extends BrState> exten
       reverse: false,
       keyOnly: false,
       versions: true,
-      // A checksum only reads.
+      // A scan for the checksum only reads, and needs no flush.
       flushes: this.state.clusterSum === null,
     };
     this.call([startKey], { ...body, bytes: REQUEST_BYTES }, context);
   }
 
-  /** Where the range goes on behind a Region; null at its end. */
+  /** Returns the key at which the tool's range continues after a Region, or null at the end of the range. */
   protected behind({ endKey }: KeyRange): string | null {
     return endKey === '' || endKey >= this.state.meta.endKey ? null : endKey;
   }
@@ -116,7 +116,7 @@ function bytesOfRows(rows: readonly ScannedRow[]): number {
   return rows.reduce((bytes, { key, value }) => bytes + key.length + simulatedSizeOf(value), 0);
 }
 
-/** The same in any order, and however the rows are divided into Regions. */
+/** Adds rows to the checksum `before`. The result does not depend on their order, or on how they are divided into Regions. */
 function checksumOf(rows: readonly ScannedRow[], before: number): number {
   return rows.reduce((sum, { key, value }) => (sum ^ hash32(value, hash32(key))) >>> 0, before);
 }

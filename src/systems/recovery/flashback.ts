@@ -11,28 +11,30 @@ import type { RewindOptions, RewindState } from './rewind.ts';
 import type { Reply } from './tool.ts';
 
 export interface FlashbackOptions extends RewindOptions {
-  /** Null: the secondary ts of the newest syncpoint. */
+  /** The ts to flash back to, or null for the secondary ts of the newest syncpoint. */
   readonly tso: Ts | null;
-  /** The job that a crashed predecessor had begun: its Regions are closed, so the syncpoints cannot be read. */
+  /**
+   * The job that the tool had begun before a crash, or null. It is kept because the locked Regions no longer serve reads of the syncpoints.
+   */
   readonly job: RewindState | null;
 }
 
 interface FlashbackState extends RewindState {
-  /** Where the next Region begins. */
+  /** The key at which the current Region's request starts. */
   readonly key: string;
   readonly prepared: number;
-  /** Taken when all Regions are closed; null until then. */
+  /** The commit ts, fetched once all Regions are prepared. Null until then. */
   readonly commitTs: Ts | null;
 }
 
 const CALL_BYTES = 96;
 
 /**
- * TiDB's part of `FLASHBACK CLUSTER TO TSO` (tidb: pkg/ddl/cluster.go). No row passes through it:
+ * TiDB's part of `FLASHBACK CLUSTER TO TSO` (tidb: pkg/ddl/cluster.go). The stores rewrite the rows, so none passes through the tool:
  *
  *     each Region: prepare ──▶ a commit ts ──▶ each Region: flashback, batch by batch
  *
- * It is a DDL job there, which outlives the server that runs it and cannot be cancelled. So a crash keeps the job here.
+ * In TiDB, a flashback is a DDL job, which outlives the server that runs it and cannot be cancelled. So here the job survives a crash.
  */
 export class Flashback extends Rewind<FlashbackOptions, FlashbackState> {
   constructor(options: FlashbackOptions) {
@@ -44,7 +46,7 @@ export class Flashback extends Rewind<FlashbackOptions, FlashbackState> {
     );
   }
 
-  /** What it has begun and not finished. */
+  /** The flashback job that has begun and not finished, or null. */
   get job(): RewindState | null {
     const { step, pair } = this.state;
     return step === 'work' && !this.over ? { ...REWIND_START, step, pair } : null;
@@ -64,8 +66,8 @@ export class Flashback extends Rewind<FlashbackOptions, FlashbackState> {
   }
 
   /**
-   * Later schema changes are taken back with the rows. But TiDB refuses a moment at which a job was under way, and the owner executes a
-   * job while it writes a syncpoint of the same commit ts.
+   * Returns an error if a DDL job has the syncpoint's commit ts. TiDB refuses a ts at which a job was running, and the owner executes a job
+   * while it writes a syncpoint of the same commit ts. Later schema changes are no obstacle: they are reverted with the rows.
    */
   protected whyNot(
     { primaryTs, secondaryTs }: SyncpointPair,
@@ -87,7 +89,7 @@ export class Flashback extends Rewind<FlashbackOptions, FlashbackState> {
     this.transact([], [], context);
   }
 
-  /** The start ts before the first phase, the commit ts before the second. */
+  /** Handles a new timestamp: the start ts before the first phase, or the commit ts before the second. */
   private onTs(ts: Ts, context: CaptureContext): void {
     const { prepared } = this.state;
     this.update(prepared === 0 ? { startTs: ts } : { commitTs: ts });
@@ -100,7 +102,7 @@ export class Flashback extends Rewind<FlashbackOptions, FlashbackState> {
     const { key, prepared, commitTs } = this.state;
     if (commitTs === null) this.update({ prepared: prepared + 1 });
     context.ctx.sometimes('recovery.flashback-starts-over', outcome === 'FlashbackNotPrepared');
-    // The Region has split since, or its last answer was lost.
+    // A Region is not prepared if it has split since the prepare, or if its last response was lost.
     if (outcome === 'FlashbackNotPrepared') this.startOver(context);
     else if (outcome === 'more') this.ask(key, context);
     else if (endKey !== '') this.ask(endKey, context);

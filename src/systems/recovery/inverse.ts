@@ -6,12 +6,12 @@ import type { UndoMode } from '../../model/recovery.ts';
 import { TS_MAX } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 
-/** A change that takes another one back: the key holds `oldValue`, and shall hold `value`. Null: no row. */
+/** A change that reverts another: the key holds `oldValue`, and is to be set to `value`. Null means no row. */
 export type Inverse = Required<Pick<KeyValueChange, 'key' | 'value' | 'oldValue' | 'ts'>>;
 
 /**
- * The transactions that take `changes` back, which are in the order of their commits. None where these cancel each other out.
- * Collapsed, each writes at most `batch` keys.
+ * Returns the transactions that revert `changes`, which are in commit order. There are none if the changes cancel out. Except in `reverse`
+ * mode, the changes are collapsed by key, and each transaction writes at most `batch` keys.
  */
 export function inversesOf(
   changes: readonly KeyValueChange[],
@@ -23,7 +23,7 @@ export function inversesOf(
   for (const { key, value, oldValue = null, ts } of changes) {
     const inverse = { key, value: oldValue, oldValue: value, ts };
     net.set(key, { ...(net.get(key) ?? inverse), oldValue: value });
-    // By key, since a Region that is subscribed again sends its changes again.
+    // Deduplicate by key, since a Region that is resubscribed sends its changes again.
     if (value !== oldValue) txns.set(ts, (txns.get(ts) ?? new Map<string, Inverse>()).set(key, inverse));
   }
   const changed = [...net.values()].filter(({ value, oldValue }) => value !== oldValue);
@@ -34,7 +34,7 @@ export function inversesOf(
   );
 }
 
-/** The same as SQL, a statement a line, for the tables as the last job of `catalogue` left them. */
+/** Returns the inverse transactions as SQL, one statement per line. It uses the table definitions after the last job of `catalogue`. */
 export function sqlOfInverses(txns: readonly (readonly Inverse[])[], catalogue: Catalogue): string {
   const lines = txns.flatMap((rows) => [
     'BEGIN',

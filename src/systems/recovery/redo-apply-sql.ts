@@ -24,7 +24,10 @@ interface SqlOptions extends RedoApplyOptions {
   readonly database: SqlTarget;
 }
 
-/** `cdc redo apply` into an SQL database: the same batches, as the statements of the SQL sink in safe mode, through one connection. */
+/**
+ * `cdc redo apply` into an SQL database. It sends the batches of {@link RedoApply} over one connection, as the statements of the SQL sink
+ * in safe mode.
+ */
 export class SqlRedoApply extends RedoApply<SqlOptions> {
   private request = databaseRequest(this.options.database);
   private statement: SqlDdl | null = null;
@@ -94,7 +97,9 @@ export class SqlRedoApply extends RedoApply<SqlOptions> {
   }
 }
 
-/** What each transaction did to each table. A statement finds a row by its key, so the new value can stand in for the old one. */
+/**
+ * Groups a batch's changes by transaction and table. A statement finds a row by its key, so the new value can replace a missing old one.
+ */
 function txnsOf(batch: readonly RedoRow[]) {
   const txns = new Map<string, { readonly commitTs: Ts; readonly changes: RowChange[] }>();
   for (const { key, value, commitTs, table, inserted, oldValue = inserted ? null : value } of batch) {

@@ -24,20 +24,20 @@ import { Tool } from './tool.ts';
 
 export interface RedoApplyOptions extends ToolOptions {
   readonly folder: string;
-  /** Upstream lives, and the changefeed will go on from its checkpoint. */
+  /** True for a drill: the upstream cluster is still running, and the changefeed will resume from its checkpoint. */
   readonly drill: boolean;
 }
 
 interface RedoState {
-  /** Still to be read; null: it is not known which there are. */
+  /** The meta files that are still to be read, or null until the folder has been listed. */
   readonly metaFiles: readonly string[] | null;
   readonly logFiles: readonly string[];
   readonly meta: RedoMeta;
-  /** Still to be written; in order once all files are read. */
+  /** The rows that are still to be written. They are sorted once all files are read. */
   readonly rows: readonly RedoRow[];
-  /** Schema changes that are still to be executed, likewise. */
+  /** The schema changes that are still to be executed. They are sorted once all files are read. */
   readonly jobs: readonly CommittedDdlJob[];
-  /** The one that is on its way. */
+  /** The schema change that is being executed, or null. */
   readonly executing: CommittedDdlJob | null;
 }
 
@@ -46,10 +46,11 @@ interface RedoState {
  *
  *     meta files: (checkpoint, resolved] ──▶ files that reach beyond the checkpoint ──▶ rows by commit ts ──▶ written over what is there
  *
- * Downstream some of these rows are there already, and none that is later. Rows are written as they were, whatever stands there, so that
- * who starts it again after a crash ends in the same state. Everything is read and sorted before anything is written: on disk there.
+ * The downstream cluster already has some of these rows, and no later ones. Rows overwrite whatever is there, so a rerun after a crash ends
+ * in the same state. Everything is read and sorted before anything is written; the real tool sorts on disk.
  *
- * A schema change is executed after all rows up to its commit ts. One at exactly the checkpoint may not have been, so it is repeated.
+ * A schema change is executed after all rows up to its commit ts. A change at exactly the checkpoint may not have been executed yet, so it
+ * is repeated.
  */
 export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> extends Tool<Options, RedoState> {
   constructor(options: Options) {
@@ -93,7 +94,7 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
   }
 
   private onMeta(body: string | null, metaFiles: readonly string[], context: CaptureContext): void {
-    // A slow store has carried out the last owner's requests since it was listed.
+    // If the file is gone, a slow object store has executed the last owner's requests since the listing. Then list again.
     if (body === null) {
       this.begin(context);
       return;
@@ -141,7 +142,7 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
       this.askStore({ kind: 's3.get', path }, context);
       return;
     }
-    // Each owner logs the jobs that it finds pending.
+    // Each owner logs the jobs that it finds pending, so a job may be in the log twice.
     const once = new Map(jobs.map((job) => [job.version, job]));
     this.update({
       rows: rowsToApply(rows, meta),
@@ -151,7 +152,7 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
     this.writeNext(context);
   }
 
-  /** `found`: what stood where a plain INSERT was to go. */
+  /** Handles the end of a transaction. `found` holds the existing values of the keys that a plain INSERT was to write. */
   private onWritten(found: readonly (string | null)[], context: CaptureContext): void {
     const { executing } = this.state;
     if (executing !== null)
@@ -164,7 +165,7 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
     else this.giveUp('failed', ['tool.duplicate-entry', duplicate], context);
   }
 
-  /** A duplicate entry aborts the transaction. */
+  /** Returns the transaction's writes, or none if an INSERT found a duplicate entry, which aborts the transaction. */
   override writes(found: readonly (string | null)[] = []): readonly TxnWrite[] {
     return found.some((value) => value !== null) ? [] : super.writes();
   }
@@ -182,7 +183,7 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
     else this.end({ kind: 'recovery.ended', process, way: 'redo', claimedTs: meta.resolvedTs }, context);
   }
 
-  /** The second cluster gets a copy of the job's row, as from the changefeed. */
+  /** Executes a schema change by writing a copy of the job's row downstream, as the changefeed would. */
   protected execute(job: CommittedDdlJob, context: CaptureContext): void {
     this.transact(
       [],
@@ -191,7 +192,7 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
     );
   }
 
-  /** One transaction downstream. */
+  /** Writes a batch downstream in one transaction. */
   protected write(batch: readonly RedoRow[], context: CaptureContext): void {
     const inserts = ruleOn(this.options.rules, 'R-REDO-SAFE-MODE') ? [] : batch.filter((row) => row.inserted);
     const last = new Map(
@@ -207,7 +208,10 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
     );
   }
 
-  /** Whole transactions up to `limit`, until the batch or the memory is full. */
+  /**
+   * Removes and returns the next batch: whole transactions up to the commit ts `limit`, until the batch size or the memory quota is
+   * reached.
+   */
   private takeBatch(limit: Ts, { ctx, env }: CaptureContext): readonly RedoRow[] {
     const { rows } = this.state;
     const quota = env.config.ticdc.memoryQuotaBytes;
@@ -240,7 +244,10 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
   }
 }
 
-/** Those in (checkpoint, resolved], by commit ts and start ts, each once: a span that moved was written by two captures. */
+/**
+ * Returns the rows in (checkpoint, resolved], sorted by commit ts and start ts. It drops duplicates, since two captures may have logged a
+ * span that moved.
+ */
 export function rowsToApply(
   rows: readonly RedoRow[],
   { checkpointTs, resolvedTs }: RedoMeta,

@@ -25,7 +25,7 @@ const EVERYWHERE: KeyRange = { startKey: '', endKey: '' };
 /**
  * `tikv-br restore raw`: backupmeta ──▶ each file ──▶ its rows, Region by Region.
  *
- * It deletes nothing: a key that the cluster has and the backup lacks stays.
+ * A restore deletes nothing: a key that is in the cluster but not in the backup remains.
  */
 export class Restore extends Br<BrOptions, RestoreState> {
   constructor(options: BrOptions) {
@@ -102,7 +102,7 @@ export class Restore extends Br<BrOptions, RestoreState> {
     this.pace(rows, context);
   }
 
-  /** The next rows, as far as they lie in `bounds`. */
+  /** Writes the next batch of rows, up to the first that is outside `bounds`. */
   private write(bounds: KeyRange, context: CaptureContext): void {
     const pairs: RawPair[] = [];
     let bytes = 0;

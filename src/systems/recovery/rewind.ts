@@ -16,20 +16,20 @@ import type { Reply, ToolOptions } from './tool.ts';
 import { Tool } from './tool.ts';
 
 export interface RewindOptions extends ToolOptions {
-  /** Whose syncpoints count. */
+  /** The changefeed whose syncpoints are used. */
   readonly changefeed: ChangefeedId;
-  /** Its keys. */
+  /** The changefeed's key range. */
   readonly span: Span;
-  /** No row of the job table has a larger number. It stands for a scan of that table: transactions read single keys here. */
+  /** The highest version in the DDL job table. It replaces a scan of that table, since transactions here read only single keys. */
   readonly schemaVersion: number;
 }
 
 export interface RewindState {
   readonly step: 'index' | 'rows' | 'hold' | 'work';
   readonly pair: SyncpointPair;
-  /** Taken after all other writers had stopped: whatever is later is this tool's. */
+  /** A timestamp from after all other writers had stopped. Every later write is this tool's. */
   readonly startTs: Ts;
-  /** The schema changes of the changefeed that the cluster has executed, by their commit ts upstream. */
+  /** The changefeed's schema changes that the cluster has executed, sorted by their upstream commit ts. */
   readonly jobs: readonly CommittedDdlJob[];
 }
 
@@ -40,11 +40,11 @@ export const REWIND_START: RewindState = {
   jobs: [],
 };
 
-/** Outlasts the tool, so that a second run finds the same versions. */
+/** The TTL of the tool's service safe point. It outlasts the tool, so that a second run finds the same versions. */
 const HOLD_US = 600 * US_PER_S;
 
 /**
- * What undo and flashback share. Until the last step nothing is written:
+ * The base class of undo and flashback. Only the last step writes anything (P is a syncpoint's primary ts, and S its secondary ts):
  *
  *     tables of syncpoints and jobs ──▶ a pair (P, S) ──▶ PD keeps the versions of S ──▶ back to S
  */
@@ -52,7 +52,7 @@ export abstract class Rewind<Options extends RewindOptions, State extends Rewind
   Options,
   State
 > {
-  /** `tso`: the secondary ts of the pair; null: the newest. */
+  /** `tso` is the secondary ts of the syncpoint to return to, or null for the newest syncpoint. */
   constructor(
     private readonly way: 'undo' | 'flashback',
     options: Options,
@@ -62,10 +62,10 @@ export abstract class Rewind<Options extends RewindOptions, State extends Rewind
     super(way, options, state);
   }
 
-  /** Begins with the reply of PD, and gets each later one. */
+  /** Handles PD's reply to the safe point request, and every later reply. */
   protected abstract work(reply: Reply, context: CaptureContext): void;
 
-  /** Why these schema changes close the way back to `pair`; null if they do not. */
+  /** Returns the reason why `jobs` prevent a return to the syncpoint `pair`, or null if they do not. */
   protected abstract whyNot(pair: SyncpointPair, jobs: readonly CommittedDdlJob[]): RecoveryToolError | null;
 
   protected begin(context: CaptureContext): void {
@@ -107,7 +107,7 @@ export abstract class Rewind<Options extends RewindOptions, State extends Rewind
     );
   }
 
-  /** `rows`: of the jobs, then of the syncpoints. */
+  /** Chooses the syncpoint and holds GC at it, or refuses. `rows` has the rows of the DDL jobs, followed by those of the syncpoints. */
   private choose(rows: readonly (string | null)[], startTs: Ts, context: CaptureContext): void {
     const { schemaVersion, span } = this.options;
     const jobs = rows

@@ -23,22 +23,22 @@ import type { Ending, TxnPlan, TxnWrite } from '../tikv-client/txn/host.ts';
 import { workOf } from '../tikv-client/txn/send.ts';
 import { transaction } from '../tikv-client/txn/transaction.ts';
 
-/** How every tool is started. */
+/** The options that all recovery tools share. */
 export interface ToolOptions {
   readonly process: ProcessId;
-  /** The members of PD of the cluster that it works on. */
+  /** The PD members of the cluster that the tool works on. */
   readonly pd: readonly ProcessId[];
   readonly config: SystemConfig;
   readonly rules: RuleSet;
-  /** Absent: for all spans. */
+  /** Selects the spans that the safe interval applies to. If absent, it applies to all. */
   readonly safeIntervalFor?: RawKvCdcDelaySources['safeIntervalFor'] | undefined;
 }
 
-/** The answer to what a tool asked last. */
+/** The reply to a tool's last request. */
 export type Reply =
   /** The transaction has committed; `values` are what it read. */
   | { readonly to: 'transact'; readonly startTs: Ts; readonly values: readonly (string | null)[] }
-  /** `answer` is null where the keys of the call are not in one Region: `bounds` are those of the first. */
+  /** The reply to a call. If its keys are in several Regions, `answer` is null, and `bounds` are those of the first key's Region. */
   | { readonly to: 'call'; readonly answer: Answer | null; readonly bounds: KeyRange }
   | { readonly to: 'store'; readonly body: string | null; readonly paths: readonly string[] }
   | { readonly to: 'hold' | 'sleep' };
@@ -46,20 +46,20 @@ export type Reply =
 type Unsent<M> = M extends unknown ? Omit<M, 'id' | 'bytes'> : never;
 
 const LOCK_TTL_MS = 3_000;
-/** As many as a capture has for its redo log. */
+/** The number of attempts at an object store request. A capture makes as many for its redo log. */
 const STORE_TRIES = 300;
 const NO_TXN = { reads: [], writes: [] };
 
 /**
- * A process that an operator starts, and that ends by itself. It asks one thing at a time, of a cluster, of its PD or of the object store,
- * until that is answered. It has no disk: after a crash it begins again.
+ * The base class of recovery tools: processes that an operator starts, and that exit by themselves. A tool has one request at a time, to a
+ * cluster, its PD or the object store, and retries it until there is a reply. It has no disk, so after a crash it starts over.
  */
 export abstract class Tool<Options extends ToolOptions = ToolOptions, State extends object = object>
   implements Actor, TxnWriter
 {
   tikv: TikvClient;
   batch = new Batch(0);
-  /** It has ended, well or not. */
+  /** True if the tool has exited, successfully or not. */
   over = false;
   private starts = 0;
   private ids = IdSource.forIncarnation(0);
@@ -68,7 +68,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
   private txn: { readonly reads: readonly string[]; readonly writes: readonly TxnWrite[] } | null = null;
   private holding: { readonly request: UpdateSafePoint; readonly tries: number } | null = null;
 
-  /** `state`: how far it is; replaced, never changed. */
+  /** `state` is the tool's progress. It is replaced, never mutated. */
   constructor(
     readonly name: RecoveryToolName,
     protected readonly options: Options,
@@ -79,10 +79,10 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
 
   protected abstract begin(context: CaptureContext): void;
   abstract onReply(reply: Reply, context: CaptureContext): void;
-  /** One with the same options that has done nothing. */
+  /** Returns a new tool with the same options, in its initial state. */
   protected abstract fresh(): Tool<Options, State>;
 
-  /** The one that a restart brings. */
+  /** Returns the tool that runs after a restart. */
   protected successor(): Tool<Options, State> {
     return this.fresh();
   }
@@ -150,16 +150,16 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
     else this.transact(this.plan.reads, this.writes(), context);
   }
 
-  /* ---- asking ------------------------------------------------------------------------------------- */
+  /* ---- requests ----------------------------------------------------------------------------------- */
 
-  /** Without reads and writes it only takes a timestamp. */
+  /** Starts a transaction. Without reads and writes, it only fetches a timestamp. */
   protected transact(reads: readonly string[], writes: readonly TxnWrite[], context: CaptureContext): void {
     this.txn = { reads, writes };
     this.batch.request = requestNumber(context);
     transaction.begin(this.batch, this.host(context), context.ctx);
   }
 
-  /** Asks the leader of the Region that holds all of `keys`, which are encoded. */
+  /** Sends a request to the leader of the Region that holds all of `keys`, which are encoded. */
   protected call(keys: readonly string[], body: Message, context: CaptureContext): void {
     this.txn = null;
     this.batch.request = requestNumber(context);
@@ -172,7 +172,10 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
     this.store.send({ ...request, bytes, id: requestNumber(context) }, context);
   }
 
-  /** Has PD keep every version that a reader at `ts` or later needs. Where it is too late for that, the tool refuses. */
+  /**
+   * Sets a service safe point, so that GC keeps every version that a read at `ts` or later needs. If GC has passed `ts`, the tool refuses
+   * to run.
+   */
   protected hold(ts: Ts, ttlUs: number, context: CaptureContext): void {
     const { process: service } = this.options;
     this.holding = {
@@ -186,7 +189,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
     setTimer(context, us, 'ticdc.sink');
   }
 
-  /* ---- telling ------------------------------------------------------------------------------------ */
+  /* ---- progress and outcome ----------------------------------------------------------------------- */
 
   protected update(change: Partial<State>): void {
     this.state = { ...this.state, ...change };
@@ -207,9 +210,9 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
     ctx.trace(event);
   }
 
-  /* ---- for a tool with parts of its own ----------------------------------------------------------- */
+  /* ---- for subclasses with their own components --------------------------------------------------- */
 
-  /** False when the message answers nothing that was asked here. */
+  /** Handles a message. Returns false if it is not a response to one of this class's requests. */
   protected take(from: ProcessId, message: Message, context: CaptureContext): boolean {
     if (message.kind === 'pd.update-safe-point-response')
       this.onHeld(message as UpdateSafePointResponse, context);
@@ -251,7 +254,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
     return copy;
   }
 
-  /** That of a capture without lease and owner, whose upstream and downstream are one cluster. */
+  /** Returns the context of a capture that has no lease and no owner, and whose upstream and downstream are the same cluster. */
   protected context(ctx: ActorContext): CaptureContext {
     const { process, pd, config, rules, safeIntervalFor } = this.options;
     const [first = ''] = pd;
@@ -262,7 +265,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
     return { ctx, env, ids: this.ids, router: this.router };
   }
 
-  /** Each member in turn, until the leader answers. */
+  /** Sends the pending safe point request to the next PD member. Each tick tries another, until the leader responds. */
   private askPd({ ctx }: CaptureContext): void {
     if (this.holding === null) return;
     const { request, tries } = this.holding;
@@ -285,7 +288,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
   }
 }
 
-/** Hands the answer to a single call to the tool, and not to a transaction. */
+/** Delivers the response to a single call to the tool, instead of to a transaction. */
 class CallHost extends TxnWriterHost {
   constructor(
     context: CaptureContext,
@@ -303,7 +306,7 @@ class CallHost extends TxnWriterHost {
     this.tool.onReply({ to: 'call', answer: null, bounds }, this.context);
   }
 
-  /** A tool has no deadline, and writes only what a store has taken before. */
+  /** Throws, since no call of a tool is given up: a tool has no deadline, and writes only data that a store has accepted before. */
   override onGaveUp({ spec }: Call): void {
     throw new AssertionError(`a tool's ${spec.body.kind} was given up`);
   }

@@ -24,29 +24,30 @@ import type { RewindOptions, RewindState } from './rewind.ts';
 import type { Reply } from './tool.ts';
 
 export interface UndoOptions extends RewindOptions {
-  /** Those that the cluster began with. */
+  /** The tables that the cluster began with. */
   readonly tables: readonly Table[];
   readonly mode: UndoMode;
 }
 
-/** What the page shows of its transactions, and of the rows of each. */
+/** The number of inverse transactions that the page shows, and the number of rows of each. */
 const SHOWN = { txns: 4, rows: 10 };
 
 interface UndoState extends RewindState {
   readonly txns: readonly (readonly Inverse[])[];
-  /** How many of them were begun. */
+  /** The number of inverse transactions that have begun. */
   readonly begun: number;
-  /** When it began to read, and then to write; null before. */
+  /** The time at which the current phase, reading or writing, began. Null before the first. */
   readonly since: SimTime | null;
 }
 
 /**
- * Brings a downstream cluster back to its last syncpoint, by its own change log (proposed as `cdc cli undo` in tiflow#2352, never built):
+ * Reverts a downstream cluster to its last syncpoint S, using that cluster's own change log (proposed as `cdc cli undo` in tiflow#2352,
+ * never built):
  *
- *     changes after S, with what was there before ──▶ puller, sorter ──▶ their inverses ──▶ written back
+ *     changes after S, with their old values ──▶ puller, sorter ──▶ their inverses ──▶ written back
  *
- * Started again after a crash, it reads its own writes as further changes, and so ends in the same state. Keys that are not the
- * changefeed's are left alone.
+ * After a crash, the tool reads its own writes as further changes, and so ends in the same state. It leaves keys outside the changefeed
+ * alone.
  */
 export class Undo extends Rewind<UndoOptions, UndoState> {
   private kvClient: KvClient | null = null;
@@ -58,12 +59,12 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
     super('undo', options, { ...REWIND_START, txns: [], begun: 0, since: null }, null);
   }
 
-  /** What it writes; '' until it has read the changes. */
+  /** The inverse transactions as SQL, or '' until the tool has read the changes. */
   get sql(): string {
     return sqlOfInverses(this.state.txns, { initial: this.options.tables, jobs: this.state.jobs });
   }
 
-  /** Null until it has found its syncpoint. */
+  /** Returns the tool's progress for display, or null until it has found its syncpoint. */
   progress(isWorking: boolean): UndoRecoveryRow | null {
     const { txns, begun, since } = this.state;
     if (since === null) return null;
@@ -116,7 +117,10 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
     return new Undo(this.options);
   }
 
-  /** The proposal has no inverse of a schema change. One with the commit ts of the syncpoint may have been executed after it. */
+  /**
+   * Returns an error if a schema change follows the syncpoint, since the proposal has no inverse for it. A change with the syncpoint's own
+   * commit ts counts too, because it may have been executed later.
+   */
   protected whyNot({ primaryTs }: SyncpointPair, jobs: readonly CommittedDdlJob[]): RecoveryToolError | null {
     const job = jobs.find(({ ts }) => ts >= primaryTs);
     return job === undefined ? null : ['tool.no-inverse', ...ddlVerbAndTable(job), job.ts, primaryTs];
@@ -131,7 +135,7 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
     this.update({ since: context.ctx.monotonicUs() });
     this.kvClient = new KvClient(this.name, this.name, this.options.span, this.state.pair.secondaryTs);
     this.kvClient.start(context);
-    // A capture that died in a commit has left locks, and these hold the resolved ts.
+    // A capture that crashed during a commit has left locks, which hold back the resolved ts.
     this.resolver.start(context);
   }
 
@@ -163,7 +167,7 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
     super.tick(context);
   }
 
-  /** Once everything has come that was written before the tool began. */
+  /** Computes the inverses and starts to write them, once all changes from before the tool's start ts have arrived. */
   private maybeInvert(context: CaptureContext): void {
     const { kvClient, sorter } = this;
     const { rules, mode } = this.options;
