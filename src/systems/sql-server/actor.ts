@@ -19,9 +19,9 @@ import { afterDdl, afterStatements, emptyTable, errorOfStatements } from './tabl
 import type { SqlTables } from './tables.ts';
 
 const RESPONSE_BYTES = 40;
-/** How long building an index takes for each row (modelled). */
+/** The time that building an index takes per row (modelled). */
 const INDEX_US_PER_ROW = 10;
-/** An index is built in steps of this length. After a restart TiDB repeats only the last one. */
+/** The length of one step of building an index. After a restart TiDB repeats only the last step. */
 const STEP_US = 1_000_000;
 /** The default of `innodb_lock_wait_timeout`. */
 const LOCK_WAIT_US = 50_000_000;
@@ -32,7 +32,7 @@ interface OpenTxn {
   readonly txn: number;
   /** The length of the log at BEGIN. */
   readonly snapshot: number;
-  /** Its statements, once they have arrived. */
+  /** The request with the transaction's statements, once it has arrived. */
   readonly request?: ExecuteTxn;
 }
 
@@ -49,32 +49,32 @@ interface Commit extends QueuedWork {
   readonly snapshot: number;
 }
 
-/** A step of the first schema change of a table is over: as a timer its work, as a write its commit. */
+/** The end of a step of a table's first queued schema change. As a timer it ends a step of work, and as a disk write it ends the commit. */
 interface Step extends Timer, QueuedWork {
   readonly kind: 'sql.step';
   readonly table: string;
 }
 
 interface Job {
-  /** Null: its client's connection ended with a restart. */
+  /** The client, or null if its connection was lost in a restart of the server. */
   readonly from: ProcessId | null;
   readonly request: ExecuteDdl;
-  /** The work that is left; null until it is the first of its table. */
+  /** The remaining work, or null until the job is first in its table's queue. */
   readonly leftUs: number | null;
 }
 
 /** A transaction that took effect. */
 export interface CommittedTxn {
   readonly statements: readonly string[];
-  /** It is a schema change, which commits by itself. */
+  /** True for a schema change, which commits implicitly. */
   readonly isDdl?: true;
-  /** Of this one and all before it. */
+  /** The hash of this transaction and all earlier ones. */
   readonly digest: number;
 }
 
 /**
- * An SQL database: a transaction takes effect once its COMMIT is on disk. What it executed is kept in order, so that a real database
- * can be brought to the same state.
+ * An SQL database, in which a transaction takes effect once its COMMIT is on disk. It logs the executed statements in order, so that a real
+ * database can be brought to the same state.
  *
  * MySQL locks rows. In TiDB a sink's transactions are optimistic (tiflow: pkg/sink/mysql/config.go, defaultTiDBTxnMode): they lock
  * nothing, and COMMIT fails if another transaction has written one of their rows since BEGIN.
@@ -84,13 +84,13 @@ export class SqlServerActor implements Actor {
   private tables: SqlTables;
   private open: readonly OpenTxn[] = [];
   private locks: LockQueue = [];
-  /** TiDB: the length of the log after each row's last write, which may have been a delete. */
+  /** By row, the length of the log after its last write or delete. Only TiDB uses this, to detect write conflicts. */
   private versions = new Map<string, number>();
-  /** Schema changes in the order of their arrival. Each waits for the earlier ones of its table; rows do not. */
+  /** The unfinished schema changes, in order of arrival. Each waits for the earlier ones of its table. Row writes do not wait for them. */
   private jobs: readonly Job[] = [];
   private committed: SharedLog<CommittedTxn> = SharedLog.empty<CommittedTxn>();
 
-  /** `initial`: the tables that it begins with, empty. */
+  /** `initial` lists the tables that the database begins with, all empty. */
   constructor(
     readonly initial: readonly Table[] = [ACCOUNTS_TABLE],
     private readonly tidb = false,
@@ -153,23 +153,23 @@ export class SqlServerActor implements Actor {
   }
 
   worked(): void {
-    // It has no lanes.
+    // The database queues no CPU work.
   }
 
-  /** Open transactions are rolled back. One whose COMMIT has arrived goes on. */
+  /** Rolls back the peer's open transactions. A transaction whose COMMIT has arrived continues. */
   disconnected(peer: ProcessId, ctx: ActorContext): void {
     for (const { from, txn } of this.open) if (from === peer) this.rollBack(from, txn);
     this.grant(ctx);
   }
 
-  /** The senders of the open transactions whose row locks keep a changefeed waiting. */
+  /** Returns the clients of the open transactions whose row locks block a changefeed. */
   blockersOf(changefeed: ChangefeedId): readonly ProcessId[] {
     return this.locks
       .filter(({ state, blocks }) => state === 'held' && blocks.includes(changefeed))
       .map(({ from }) => from);
   }
 
-  /** What an operator does before a changefeed takes more tables: CREATE TABLE IF NOT EXISTS. */
+  /** Runs CREATE TABLE IF NOT EXISTS, as an operator does before adding tables to a changefeed. */
   create(tables: readonly Table[]): void {
     const missing = tables.filter(({ name }) => !this.tables.has(name));
     if (missing.length === 0) return;
@@ -182,7 +182,7 @@ export class SqlServerActor implements Actor {
     return this.committed;
   }
 
-  /** The rows of each table, in the order of their keys as numbers. */
+  /** Returns the rows of a table, in numeric order of their keys. */
   rows(table: string): readonly SqlRow[] {
     return [...(this.tables.get(table)?.rows ?? [])]
       .map(([id, cells]) => ({ id, cells }))
@@ -213,7 +213,10 @@ export class SqlServerActor implements Actor {
     return copy;
   }
 
-  /** Only what was on disk had taken effect. TiDB stores its schema changes as jobs, and goes on with them; MySQL forgets them. */
+  /**
+   * Returns the restarted server, which keeps all committed data. TiDB persists unfinished schema changes as jobs and resumes them; MySQL
+   * loses them.
+   */
   afterCrash(): SqlServerActor {
     const next = this.clone();
     next.open = [];
@@ -226,7 +229,7 @@ export class SqlServerActor implements Actor {
     const { kind, id, txn } = request;
     if (kind === 'sql.rollback') return this.rollBack(from, txn);
     if (kind === 'sql.begin') {
-      // Another try means that the sender has closed the connection of the last one.
+      // A repeated BEGIN means that the client has closed the connection of its last attempt.
       this.rollBack(from, txn);
       this.open = [...this.open, { from, txn, snapshot: this.committed.length }];
     }
@@ -251,7 +254,10 @@ export class SqlServerActor implements Actor {
     if (nextToGrant(this.locks) === undefined) ctx.setTimer(LOCK_WAIT_US, timeout);
   }
 
-  /** Executes the statements whose rows are free. Only now can they meet an error, such as a row that the last holder inserted. */
+  /**
+   * Grants the locks that are free, and executes their statements. Only then can these fail, for example on a row that the last holder
+   * inserted.
+   */
   private grant(ctx: ActorContext): void {
     for (let next = nextToGrant(this.locks); next !== undefined; next = nextToGrant(this.locks)) {
       this.setState(next, 'held');
@@ -280,7 +286,10 @@ export class SqlServerActor implements Actor {
     );
   }
 
-  /** By the id of a try, since an earlier try of the same transaction may still be committing. */
+  /**
+   * Returns the locks of one attempt. They are found by attempt id, since an earlier attempt at the same transaction may still be
+   * committing.
+   */
   private locksOf(from: ProcessId, id: number): RowLocks | undefined {
     return this.locks.find((each) => each.from === from && each.request.id === id);
   }
@@ -346,7 +355,7 @@ export class SqlServerActor implements Actor {
     ctx.setTimer(Math.min(leftUs, STEP_US), step);
   }
 
-  /** Only an index takes time: the other changes rewrite no row. */
+  /** Returns the time that a schema change takes. Only building an index takes any, since the other changes rewrite no rows. */
   private durationUs(job: Job): number {
     const table = this.tables.get(tableOf(job));
     const change = job.request.job;

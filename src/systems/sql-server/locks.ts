@@ -7,14 +7,17 @@ export interface RowLocks {
   readonly request: ExecuteTxn;
   readonly rows: ReadonlySet<string>;
   readonly state: 'waiting' | 'held' | 'committing';
-  /** Who has queued behind it. A timeout removes nobody, since the next try needs the same rows. */
+  /**
+   * The changefeeds that have queued behind these locks. A timeout does not remove a changefeed, since its next attempt needs the same
+   * rows.
+   */
   readonly blocks: readonly ChangefeedId[];
 }
 
-/** In the order of arrival. Frozen. */
+/** The lock requests in order of arrival. Immutable. */
 export type LockQueue = readonly RowLocks[];
 
-/** A key for each row that the statements name. */
+/** Returns a lock key for each row that the statements name. */
 export function rowsOf({ statements }: ExecuteTxn): readonly string[] {
   return statements.flatMap(({ table, rows }) => rows.map(({ id }) => `${table} ${id}`));
 }
@@ -22,7 +25,7 @@ export function rowsOf({ statements }: ExecuteTxn): readonly string[] {
 export function enqueued(queue: LockQueue, from: ProcessId, request: ExecuteTxn): LockQueue {
   const { changefeed } = request;
   const last: RowLocks = { from, request, rows: new Set(rowsOf(request)), state: 'waiting', blocks: [] };
-  // Behind a waiter, it also waits for whatever that one waits for.
+  // A request that queues behind a waiter also waits for everything that blocks that waiter.
   const chain = [last];
   for (const each of queue.toReversed()) if (chain.some((later) => conflict(each, later))) chain.push(each);
   const marked = queue.map((each) =>
@@ -31,7 +34,7 @@ export function enqueued(queue: LockQueue, from: ProcessId, request: ExecuteTxn)
   return [...marked, last];
 }
 
-/** The first waiter that shares no row with anybody ahead of it. */
+/** Returns the first waiting request that shares no row with any request ahead of it. */
 export function nextToGrant(queue: LockQueue): RowLocks | undefined {
   return queue.find(
     (each, i) => each.state === 'waiting' && !queue.slice(0, i).some((earlier) => conflict(earlier, each)),

@@ -9,16 +9,16 @@ import type { Message } from '../../sim/actor.ts';
 
 interface Request extends Message {
   readonly id: number;
-  /** What the sender takes the server for, where that matters. */
+  /** True if the client assumes that the server is TiDB, false if MySQL. Absent if that does not matter. */
   readonly tidb?: boolean;
 }
 
 interface InTxn extends Request {
-  /** The sender's number for the transaction. Unlike `id`, it is the same in every try. */
+  /** The client's number for the transaction. Unlike `id`, it is the same in every attempt. */
   readonly txn: number;
 }
 
-/** BEGIN, TiDB's `SET SESSION tidb_cdc_write_source`, COMMIT, or ROLLBACK, which gets no answer. */
+/** BEGIN, TiDB's `SET SESSION tidb_cdc_write_source`, COMMIT or ROLLBACK. Only ROLLBACK gets no response. */
 export interface TxnControl extends InTxn {
   readonly kind: 'sql.begin' | 'sql.set-write-source' | 'sql.commit' | 'sql.rollback';
 }
@@ -28,7 +28,7 @@ export interface ExecuteTxn extends InTxn {
   readonly kind: 'sql.execute';
   readonly changefeed: ChangefeedId;
   readonly statements: readonly SqlStatement[];
-  /** What is in them, for the trace. */
+  /** The key and commit ts of each change in the statements, for the trace. */
   readonly changes: readonly { readonly key: string; readonly ts: Ts }[];
 }
 
@@ -39,13 +39,13 @@ export interface ExecuteDdl extends Request {
   readonly job: CommittedDdlJob;
 }
 
-/** ADMIN SHOW DDL JOBS: is an index of one of these tables being built, or waiting to be? */
+/** ADMIN SHOW DDL JOBS, which asks whether an ADD INDEX on one of `tables` is running or queued. */
 export interface ShowDdlJobs extends Request {
   readonly kind: 'sql.show-ddl-jobs';
   readonly tables: readonly string[];
 }
 
-/** MySQL's and TiDB's errors, but for the duplicate entry, which goes by the name that the capture gives it. */
+/** The errors of MySQL and TiDB, by their codes. The duplicate entry has the name that TiCDC gives it instead. */
 export type SqlError =
   | TargetError<'sql-server'>
   | 'ErrMySQLDuplicateEntry'
@@ -69,7 +69,7 @@ const IGNORABLE: readonly SqlError[] = [
   '1091 (cannot drop)',
 ];
 
-/** What a schema change meets that was executed before. A sink takes these for success (tiflow: pkg/errorutil/util.go). */
+/** True for the errors of a schema change that was already executed. A sink treats them as success (tiflow: pkg/errorutil/util.go). */
 export function isIgnorable(error: SqlError): boolean {
   return IGNORABLE.includes(error);
 }
@@ -77,11 +77,14 @@ export function isIgnorable(error: SqlError): boolean {
 export interface ExecuteTxnResponse extends Message {
   readonly kind: 'sql.execute-response';
   readonly id: number;
-  /** Null: it succeeded. */
+  /** The error, or null on success. */
   readonly error: SqlError | null;
-  /** Nothing was executed, since the sender took the server for the other kind. It stands for a sink's `select tidb_version()`. */
+  /**
+   * Set if nothing was executed because the client assumed the wrong kind of server: true for TiDB, false for MySQL. It models a sink's
+   * `select tidb_version()`.
+   */
   readonly tidb?: boolean;
-  /** The answer to {@link ShowDdlJobs}. */
+  /** In response to {@link ShowDdlJobs}, true if an ADD INDEX is running or queued. */
   readonly building?: boolean;
 }
 

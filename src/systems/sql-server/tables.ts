@@ -11,13 +11,13 @@ import type { SqlError } from './msg.ts';
 export interface SqlTable {
   readonly columns: readonly ColumnInfo[];
   readonly indexes: readonly string[];
-  /** By primary key. */
+  /** The rows by primary key. */
   readonly rows: ReadonlyMap<string, SqlRow['cells']>;
-  /** Rows that only count when an index is built. */
+  /** The number of further rows that are not stored. They only add to the time for building an index. */
   readonly otherRows: number;
 }
 
-/** By name. Frozen: a statement makes new ones. */
+/** The tables by name. Immutable: a statement produces new tables. */
 export type SqlTables = ReadonlyMap<string, SqlTable>;
 
 export function emptyTable(table: Table): SqlTable {
@@ -29,7 +29,7 @@ export function emptyTable(table: Table): SqlTable {
   };
 }
 
-/** Where one statement fails, none has an effect. */
+/** Returns the tables after the statements, or the first error. If one statement fails, none takes effect. */
 export function afterStatements(
   tables: SqlTables,
   statements: readonly SqlStatement[],
@@ -48,7 +48,7 @@ export function afterStatements(
       if (does === 'insert' && held !== undefined) return fail('ErrMySQLDuplicateEntry');
       const others = does === 'update' ? held : table.columns.map(defaultOf);
       if (does === 'delete') table.rows.delete(id);
-      // An UPDATE whose row is not there changes nothing.
+      // An UPDATE of a missing row changes nothing.
       else if (others !== undefined)
         table.rows.set(
           id,
@@ -59,7 +59,7 @@ export function afterStatements(
   return ok(new Map([...tables, ...after]));
 }
 
-/** The error that the statements would meet. It copies only the rows that they name. */
+/** Returns the error that the statements would cause, or null. It copies only the rows that they name. */
 export function errorOfStatements(tables: SqlTables, statements: readonly SqlStatement[]): SqlError | null {
   const named = new Map<string, SqlTable & { readonly rows: Map<string, SqlRow['cells']> }>();
   for (const { table: name, rows } of statements) {
@@ -76,7 +76,7 @@ export function errorOfStatements(tables: SqlTables, statements: readonly SqlSta
   return after.ok ? null : after.error;
 }
 
-/** It goes by names alone, as the statement would. */
+/** Returns the tables after a schema change, or its error. Tables are identified by name alone, as in the SQL statement. */
 export function afterDdl(tables: SqlTables, job: DdlJob): Result<SqlTables, SqlError> {
   const { op, before, after } = job;
   const next = new Map(tables);
