@@ -24,7 +24,7 @@ interface Append extends QueuedWork {
   readonly request: Produce;
 }
 
-/** Its size is that of its largest message. */
+/** Describes a produce request for fault injection. `bytes` is the size of its largest message. */
 function writeOf({ changefeed, batches, ddl }: Produce) {
   const records = batches.flatMap((batch) => batch.records);
   const is = records.some(({ watermark }) => watermark > TS_ZERO) ? 'metadata' : 'rows';
@@ -35,14 +35,14 @@ function writeOf({ changefeed, batches, ddl }: Produce) {
 type Topic = readonly SharedLog<QueueRecord>[];
 
 /**
- * A message queue as one broker: topics in partitions, each an append-only log. A message is answered when it is on disk.
+ * A message queue with one broker. Topics have partitions, each an append-only log. A message is acknowledged once it is on disk.
  *
- *     produce ──▶ disk ──▶ appended to its partition ──▶ answer          fetch ──▶ what lies behind an offset
+ *     produce ──▶ disk ──▶ appended to its partition ──▶ acknowledgement          fetch ──▶ the messages from an offset on
  */
 export class BrokerActor implements Actor {
   readonly groupCommit = true;
   private topics = new Map<string, Topic>();
-  /** The newest one of each topic; every partition gets it. */
+  /** By topic, the watermark that was appended last. Every partition gets each watermark. */
   private watermarks = new Map<string, Ts>();
   /** By topic: each watermark that was higher than all before it, and when it was appended. */
   private rises = new Map<string, SharedLog<{ readonly ts: Ts; readonly atUs: number }>>();
@@ -81,7 +81,7 @@ export class BrokerActor implements Actor {
   }
 
   timer(): void {
-    // It sets none.
+    // The broker sets no timers.
   }
 
   written(work: QueuedWork, ctx: ActorContext): void {
@@ -93,7 +93,7 @@ export class BrokerActor implements Actor {
     const response: ProduceResponse = { kind: 'mq.produce-response', bytes: HEADER_BYTES, id };
     const usable = request.partitionsGiven ? Math.min(partitions, logs.length) : logs.length;
     const records = request.batches[0]?.records ?? [];
-    // A watermark or a schema change is the same for every partition, so it needs no dividing anew.
+    // A watermark or a schema change is the same for every partition, so the producer need not repartition it.
     const isBroadcast = ddl?.everywhere ?? records.some(({ watermark }) => watermark > TS_ZERO);
     if (usable !== partitions && !isBroadcast && ddl === undefined) {
       const refusal: ProduceResponse = { ...response, partitions: usable };
@@ -115,14 +115,14 @@ export class BrokerActor implements Actor {
   }
 
   worked(): void {
-    // It has no lanes.
+    // The broker queues no CPU work.
   }
 
   disconnected(): void {
-    // Requests are answered or sent again.
+    // Nothing to do: clients resend the requests that got no response.
   }
 
-  /** Messages by topic and partition. */
+  /** Returns the messages by topic and partition. */
   status(): ReadonlyMap<string, readonly SharedLog<QueueRecord>[]> {
     return this.topics;
   }
@@ -133,7 +133,7 @@ export class BrokerActor implements Actor {
     return logs.map((log, partition) => ({ name: `${topic} ${partition}`, count: log.length, upToTs }));
   }
 
-  /** When the first watermark at or above `ts` was appended. */
+  /** Returns the time at which the first watermark at or above `ts` was appended, if there is one. */
   coveredAt(topic: string, ts: Ts): number | undefined {
     const rises = this.rises.get(topic);
     let place = rises?.length ?? 0;
@@ -153,7 +153,7 @@ export class BrokerActor implements Actor {
     return copy;
   }
 
-  /** Only what was on disk had been appended. */
+  /** Returns the restarted broker. It loses nothing, since messages are appended only once they are on disk. */
   afterCrash(): BrokerActor {
     return this.clone();
   }

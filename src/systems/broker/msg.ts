@@ -10,15 +10,15 @@ import type { Message } from '../../sim/actor.ts';
 export interface QueueRecord {
   readonly key: string;
   readonly value: string;
-  /** What is in it, for the trace: user keys and when they were changed. On the wire it is part of the value. */
+  /** The user key and commit ts of each change in the message, for the trace. On the wire they are part of `value`. */
   readonly changes: readonly QueueChange[];
-  /** Above 0: the message promises that everything up to here has been sent. */
+  /** If above 0, the message is a watermark: every change up to this ts has been sent. */
   readonly watermark: Ts;
 }
 
 export const HEADER_BYTES = 32;
 
-/** Of a message on the wire. */
+/** Returns the size of a message on the wire. */
 export function bytesOf({ key, value }: QueueRecord): number {
   return key.length + value.length + HEADER_BYTES;
 }
@@ -33,31 +33,34 @@ export interface PartitionRecords {
   readonly records: readonly QueueRecord[];
 }
 
-/** Appends in order. Sent again when no answer came, so messages may be there twice. */
+/** A request to append messages in order. The producer resends it if there is no response, so messages may be duplicated. */
 export interface Produce extends Message {
   readonly kind: 'mq.produce';
   readonly id: number;
   readonly changefeed: ChangefeedId;
   readonly topic: string;
-  /** How many the sender has divided its messages among; a topic that does not exist yet gets so many. */
+  /** The number of partitions that the producer has spread its messages over. A new topic is created with that many. */
   readonly partitions: number;
-  /** The sender wants no more than that, even if the topic has more. */
+  /** True if the producer wants no more than `partitions`, even if the topic has more. */
   readonly partitionsGiven: boolean;
   readonly batches: readonly PartitionRecords[];
-  /** Its one record is this schema change, for partition 0 or for all. */
+  /** Set if the request's only record is a schema change. It goes to all partitions if `everywhere`, and otherwise to partition 0. */
   readonly ddl?: { readonly job: CommittedDdlJob; readonly everywhere: boolean };
 }
 
 export interface ProduceResponse extends Message {
   readonly kind: 'mq.produce-response';
   readonly id: number;
-  /** Nothing was appended. */
+  /** Set if the broker rejected the request, and appended nothing. */
   readonly error?: TargetError<'broker'>;
-  /** Nothing was appended, since the topic has so many partitions. It stands for a producer's request for metadata. */
+  /**
+   * The number of partitions to use. Set if the producer assumed another number, and nothing was appended. It models a producer's metadata
+   * request.
+   */
   readonly partitions?: number;
 }
 
-/** The messages of a topic from these offsets on, one for each partition. */
+/** A request for a topic's messages from `offsets` on, with one offset for each partition. */
 export interface Fetch extends Message {
   readonly kind: 'mq.fetch';
   readonly id: number;
@@ -68,7 +71,7 @@ export interface Fetch extends Message {
 export interface FetchResponse extends Message {
   readonly kind: 'mq.fetch-response';
   readonly id: number;
-  /** Empty as long as there is no such topic. */
+  /** The messages by partition. Empty if the topic does not exist yet. */
   readonly partitions: readonly (readonly QueueRecord[])[];
 }
 

@@ -3,13 +3,13 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { Actor, ActorContext, Message, Timer } from '../../sim/actor.ts';
 import type { Fetch, FetchResponse, QueueRecord } from '../broker/msg.ts';
 
-/** Between two questions for more, µs. */
+/** The interval between polls of the broker. */
 const POLL_US = 100_000;
 const POLL: Timer = { kind: 'consumer.poll' };
 const REQUEST_BYTES = 48;
 const TIMEOUT_POLLS = 20;
 
-/** What is read of a message in Canal-JSON. */
+/** The fields that the consumer reads from a Canal-JSON message. */
 interface Event {
   readonly type: string;
   readonly isDdl: boolean;
@@ -20,17 +20,17 @@ interface Event {
   readonly data: readonly Readonly<Record<string, string | null>>[] | null;
 }
 
-/** A record as its newest message left it. */
+/** A row as of the last message that was applied to it. */
 interface Held {
   readonly table: string;
-  /** Its primary key. */
+  /** The row's primary key. */
   readonly id: string;
-  /** Digits of the commit ts: too long for a number. */
+  /** The commit ts as decimal digits, since it is too large for a JavaScript number. */
   readonly ts: string;
   readonly deleted: boolean;
 }
 
-/** From `ts` on, the records that `table` had are in the table `to`; null: they are gone. */
+/** The effect of a schema change at `ts`: the rows of `table` move to the table `to`, or are deleted if `to` is null. */
 interface Move {
   readonly ts: string;
   readonly table: string;
@@ -38,27 +38,28 @@ interface Move {
 }
 
 /**
- * Somebody's program that rebuilds tables from a topic in Canal-JSON: it applies what it reads, in the order in which it reads it. So it
- * shows what the way of spreading changes over partitions is worth: within one of them there is an order, between two there is none.
+ * An application that rebuilds tables from a topic in Canal-JSON. It applies messages in the order in which it reads them. So it shows the
+ * effect of the partition dispatcher: messages are ordered within a partition, but not across partitions.
  *
  *     partition 0  ──▶ a₁ a₂ ──▶ a = a₂        partition 0  ──▶ a₂ ─┐
  *     partition 1  ──▶ b₁    ──▶ b = b₁        partition 1  ──▶ a₁ ─┴▶ a = a₁, which is old
  *
- * Schema changes are in partition 0 alone, so it orders them among the rows by commit ts.
+ * Schema changes are only in partition 0, so the consumer orders them among the rows by commit ts.
  */
 export class ConsumerActor implements Actor {
   private offsets: readonly number[] = [];
   private records = new Map<string, Held>();
-  /** By partition: the digits of the last watermark, and the later versions that were read. Whatever they cover is a repetition. */
+  /** By partition, the last watermark as decimal digits. A row at or below it is a duplicate. */
   private watermarks = new Map<number, string>();
+  /** By partition, the row versions above the watermark that were already read, to detect duplicates. */
   private seen = new Map<number, readonly string[]>();
   private asked = { id: 0, polls: 0 };
   private repeated = 0;
   private backwards = 0;
-  /** The commit ts of the newest schema change: an earlier one is a repetition. */
+  /** The commit ts of the newest schema change. A change at or below it is a duplicate. */
   private ddlTs = '';
   private moves: readonly Move[] = [];
-  /** Rows beyond the watermark of partition 0: an earlier schema change may still come. */
+  /** The rows above the watermark of partition 0, for which an earlier schema change may still arrive. */
   private ahead: readonly (Held & { readonly columns: readonly string[] })[] = [];
   private beforeDdl = 0;
 
@@ -75,13 +76,13 @@ export class ConsumerActor implements Actor {
     const answer = message as FetchResponse;
     if (answer.kind !== 'mq.fetch-response' || answer.id !== this.asked.id) return;
     this.asked = { id: answer.id, polls: 0 };
-    // Kafka promises no order among the partitions of one answer. Beginning with partition 0 would hide that from schema changes.
+    // Kafka guarantees no order among the partitions of one response. Reading partition 0 first would hide that for schema changes.
     for (const [partition, records] of [...answer.partitions.entries()].toReversed())
       for (const record of records) this.read(record, partition);
     this.offsets = answer.partitions.map(
       (records, partition) => (this.offsets[partition] ?? 0) + records.length,
     );
-    // More may wait: it is read without a pause.
+    // More messages may be waiting, so fetch again without a pause.
     if (answer.partitions.some((records) => records.length > 0)) this.ask(ctx);
   }
 
@@ -93,11 +94,11 @@ export class ConsumerActor implements Actor {
   }
 
   written(): void {
-    // What it has read is its own business.
+    // The consumer writes nothing to disk.
   }
 
   worked(): void {
-    // It has no lanes.
+    // The consumer queues no CPU work.
   }
 
   disconnected(): void {
@@ -126,7 +127,7 @@ export class ConsumerActor implements Actor {
     return copy;
   }
 
-  /** It keeps nothing: it reads the topic from the beginning. */
+  /** Returns the restarted consumer. It persists nothing, and reads the topic from the beginning. */
   afterCrash(): ConsumerActor {
     return new ConsumerActor(this.broker, this.topic);
   }
@@ -198,7 +199,7 @@ export class ConsumerActor implements Actor {
       const after = moved(record, move);
       if (after === record) continue;
       this.records.delete(keyOf(record));
-      // A later row may have come under the new name already.
+      // A later row may already have arrived under the new name.
       if (after !== null && !isLater(this.records.get(keyOf(after))?.ts ?? '', move.ts))
         this.records.set(keyOf(after), after);
     }
@@ -214,7 +215,7 @@ function moved(record: Held, { ts, table, to }: Move): Held | null {
   return to === null ? null : { ...record, table: to };
 }
 
-/** Whole numbers as digits. */
+/** True if `a` is greater than `b`. Both are integers as decimal digits. */
 function isLater(a: string, b: string): boolean {
   return a.length === b.length ? a > b : a.length > b.length;
 }

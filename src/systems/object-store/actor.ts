@@ -10,7 +10,7 @@ import { injectedWriteError } from '../../sim/write-errors.ts';
 import type { ObjectMessage, ObjectRequest, ObjectResponse, PutObject } from './msg.ts';
 
 const HEADER_BYTES = 200;
-/** The trace has the contents of these, for the check that reads them. */
+/** Matches a storage sink's data files. Their contents are traced, for the check that reads them. */
 const SINK_FILE = /\/CDC\d+\.\w+$/;
 const METADATA = /\/meta\/|\/metadata$|\.meta$/;
 
@@ -21,16 +21,17 @@ interface Change extends QueuedWork {
 }
 
 /**
- * An object store: put, get, list, delete. A put is answered when it is durable, and everybody reads it from then on, as with
- * the large providers since 2020.
+ * An object store with put, get, list and delete. A put is acknowledged once it is durable, and every later read sees it, as with the large
+ * providers since 2020.
  */
 export class ObjectStoreActor implements Actor {
-  /** A real one serves puts in parallel, so their times must not add up. */
+  /** A real object store serves puts in parallel, so their disk times must not add up. */
   readonly groupCommit = true;
-  /** Everything that was ever put; a path knows the place of what is there now. */
+  /** The body of every put so far. */
   private bodies: SharedLog<string> = SharedLog.empty<string>();
+  /** By path, the index of the current body in `bodies`. */
   private places = new Map<string, number>();
-  /** By path of a `metadata`. */
+  /** By path of a `metadata` file, the checkpoint ts that it records. */
   private upTo = new Map<string, Ts>();
 
   start(ctx: ActorContext): void {
@@ -75,7 +76,7 @@ export class ObjectStoreActor implements Actor {
   }
 
   timer(): void {
-    // It sets none.
+    // The object store sets no timers.
   }
 
   written(work: QueuedWork, ctx: ActorContext): void {
@@ -107,14 +108,14 @@ export class ObjectStoreActor implements Actor {
   }
 
   worked(): void {
-    // It has no lanes.
+    // The object store queues no CPU work.
   }
 
   disconnected(): void {
-    // Requests are answered or sent again.
+    // Nothing to do: clients resend the requests that got no response.
   }
 
-  /** In order. */
+  /** Returns the paths that begin with `prefix`, sorted. */
   paths(prefix = ''): readonly string[] {
     return [...this.places.keys()].filter((path) => path.startsWith(prefix)).toSorted();
   }
@@ -124,7 +125,7 @@ export class ObjectStoreActor implements Actor {
     return place === undefined ? null : must(this.bodies.at(place), 'body of an object');
   }
 
-  /** Files by table; `metadata` says how far each changefeed has written. */
+  /** Returns the number of data files in each table's folder under `root`, with the checkpoint from the changefeed's `metadata` file. */
   parts(root: string): readonly SinkPartitionProgress[] {
     const folders = new Map<string, number>();
     for (const path of this.paths(`${root}/`)) {
@@ -144,7 +145,7 @@ export class ObjectStoreActor implements Actor {
     return copy;
   }
 
-  /** Only what was on disk had been put. */
+  /** Returns the restarted store. It loses nothing, since a put takes effect only once it is on disk. */
   afterCrash(): ObjectStoreActor {
     return this.clone();
   }

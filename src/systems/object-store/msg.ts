@@ -4,7 +4,7 @@ import type { TargetError } from '../../model/target-errors.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Message } from '../../sim/actor.ts';
 
-/** Messages to and from an object store: whole files under a path, the last one written counts. */
+/** Messages to and from an object store, which keeps whole files by path. The last write to a path wins. */
 
 export interface PutObject extends Message {
   readonly kind: 's3.put';
@@ -12,11 +12,11 @@ export interface PutObject extends Message {
   readonly changefeed: ChangefeedId;
   readonly path: string;
   readonly body: string;
-  /** What is in it, for the trace. */
+  /** The key and commit ts of each change in the file, for the trace. */
   readonly changes: readonly { readonly key: string; readonly ts: Ts }[];
-  /** The file promises that everything up to here has been written. */
+  /** Set if the file is a checkpoint: every change up to this ts has been written. */
   readonly upToTs?: Ts;
-  /** The file is the definition that this schema change made. */
+  /** Set if the file is the table definition that results from this schema change. */
   readonly ddl?: CommittedDdlJob;
 }
 
@@ -32,7 +32,7 @@ export interface DeleteObject extends Message {
   readonly path: string;
 }
 
-/** Paths that begin with `prefix`, in order. */
+/** A request for the sorted list of paths that begin with `prefix`. */
 export interface ListObjects extends Message {
   readonly kind: 's3.list';
   readonly id: number;
@@ -42,11 +42,11 @@ export interface ListObjects extends Message {
 export interface ObjectResponse extends Message {
   readonly kind: 's3.response';
   readonly id: number;
-  /** Of a get; null where nothing is. */
+  /** The object that a get has found; otherwise null. */
   readonly body: string | null;
-  /** Of a put that was refused. */
+  /** The error of a rejected put. */
   readonly error?: TargetError<'object-store'>;
-  /** Of a list. */
+  /** The result of a list request. */
   readonly paths: readonly string[];
 }
 
