@@ -70,11 +70,11 @@ export const CONFIG: SystemConfig = configWith({
 
 export const ALL_RULES_ON: RuleSet = { off: [] };
 
-/** Answers questions about Regions and time; one Region per pair of neighbouring boundaries. */
+/** A scripted PD that answers requests for Regions, timestamps and safe points. */
 export class ScriptedPd implements Actor {
   routes: { region: Region; leaderStore: number }[] = [];
   safePoints: Ts[] = [];
-  /** Versions up to here may be gone. */
+  /** The GC safe point. A request for a lower service safe point is refused. */
   collected = TS_ZERO;
   constructor(private readonly stores: readonly { store: number; process: ProcessId }[]) {}
 
@@ -133,19 +133,22 @@ export class ScriptedPd implements Actor {
   }
 }
 
-/** Tells a scripted store that a row was committed upstream. */
+/** Notifies a scripted store that a row was committed upstream. */
 export interface CommitRow extends Message {
   readonly kind: 'test.commit';
   readonly row: CdcRow;
 }
 
-/** Keeps a history of rows; feeds subscribers with a scan, then with what `commit` adds, and with time. */
+/**
+ * A scripted store with a history of rows. A subscriber gets an incremental scan, then each committed row, and periodic resolved
+ * timestamps.
+ */
 export class ScriptedStore implements Actor {
   rows: CdcRow[] = [];
   subscribers: { process: ProcessId; register: CdcRegister }[] = [];
-  /** Downstream role: every pair written, in order, with its source ts. */
+  /** When the store is downstream, every pair that was written to it, in order, with its source ts. */
   pairs: RawPair[] = [];
-  /** Next answers to writes; null accepts. */
+  /** The errors to return for the next writes. Null accepts a write. */
   errors: RawWriteResponse['error'][] = [];
 
   start(ctx: ActorContext): void {
@@ -239,7 +242,7 @@ function inRange(key: string, range: { readonly startKey: string; readonly endKe
   return encoded >= range.startKey && (range.endKey === '' || encoded < range.endKey);
 }
 
-/** The kernel with everything that tests ask of it in one place. */
+/** A test's wrapper around the simulation kernel. It runs the world, and collects the trace. */
 export class Bench {
   readonly traced: TraceEvent[] = [];
 
@@ -268,12 +271,12 @@ export interface CaptureCluster {
 export interface ClusterOptions {
   readonly captures?: number;
   readonly rules?: RuleSet;
-  /** User keys between the Regions. */
+  /** The user keys at the boundaries between Regions. */
   readonly boundaries?: readonly string[];
   readonly config?: SystemConfig;
 }
 
-/** etcd, captures, one upstream and one recovery store. */
+/** Creates a test cluster of etcd, captures, one upstream store and one recovery store. */
 export function captureCluster(
   changefeeds: readonly ConfiguredChangefeed[],
   options: ClusterOptions = {},
@@ -303,7 +306,7 @@ export function captureCluster(
   return { bench: new Bench(world), world, pd, store, recovery };
 }
 
-/** The capture actor now running as `process`. */
+/** Returns the capture actor that now runs as `process`. */
 export function captureOf(world: World, process: ProcessId): CaptureActor {
   const { actor } = world.process(process);
   if (actor instanceof CaptureActor) return actor;

@@ -11,7 +11,7 @@ function row(key: string, value: string | null, ms: number): CdcRow {
   return { key, value, ts: composeTs(ms, 0) };
 }
 
-/** The store's clock is 1 ms ahead of the moment, so a row stamped now is above every resolved ts sent. */
+/** Commits a row upstream. The store's clock is 1 ms ahead, so the row is stamped 2 ms ahead, above every resolved ts sent. */
 function commit(cluster: CaptureCluster, key: string, value: string | null): CdcRow {
   const fresh = row(key, value, 2 + Math.floor(cluster.world.now / 1_000));
   const message: CommitRow = { kind: 'test.commit', bytes: 1, row: fresh };
@@ -19,7 +19,7 @@ function commit(cluster: CaptureCluster, key: string, value: string | null): Cdc
   return fresh;
 }
 
-/** What a reader of the second cluster would see. */
+/** Returns the contents of the downstream cluster. */
 function contents(cluster: CaptureCluster): Record<string, string | null> {
   const map: Record<string, string | null> = {};
   for (const { key, value } of cluster.recovery.pairs) map[key] = value;

@@ -19,7 +19,7 @@ export function region(id: number, startKey = '', endKey = '', version = 1): Reg
   return { id, startKey, endKey, epoch: { confVer: 1, version }, peers: PEERS };
 }
 
-/** A client with the test as its cluster. */
+/** A client for which the test plays the cluster. */
 export class Bench {
   ctx = new FakeContext('client-1');
   client: ClientActor;
@@ -41,13 +41,13 @@ export class Bench {
     this.type({ op: 'put', key, value });
   }
 
-  /** As a person at the console would. */
+  /** Submits an operation as if it were typed at the console. */
   type(spec: SingleSpec): void {
     const message: ClientDo = { kind: 'client.do', bytes: 1, spec, typed: `${spec.op} ${spec.key}` };
     this.client.receive('console', message, this.ctx);
   }
 
-  /** Answers every scan with the routes of the bench. Returns how many there were. */
+  /** Answers every pending ScanRegions request with `routes`. Returns the number of requests. */
   pd(): number {
     const scans = this.ctx.takeSent('pd-1').filter((m): m is ScanRegions => m.kind === 'pd.scan-regions');
     for (const { id } of scans) {
@@ -61,13 +61,13 @@ export class Bench {
     return scans.length;
   }
 
-  /** What a store was sent since last asked. */
+  /** Removes and returns the requests that were sent to a store. */
   requestsTo(store: number): (RawWrite | RawGet)[] {
     this.note();
     return this.ctx.takeSent(`store-${store}`) as (RawWrite | RawGet)[];
   }
 
-  /** The oldest request to any store that was not looked at, with the store. */
+  /** Removes and returns the oldest request to any store, with that store's id. Returns null if there is none. */
   sent(): { store: number; request: RawWrite | RawGet } | null {
     this.note();
     const index = this.ctx.sent.findIndex((entry) => entry.to !== 'pd-1');
@@ -76,13 +76,13 @@ export class Bench {
     return { store: Number(entry.to.slice('store-'.length)), request: entry.message as RawWrite | RawGet };
   }
 
-  /** The newest attempt of an operation. */
+  /** Returns the call id of an operation's newest attempt. */
   private callOf(request: number): number {
     this.note();
     return this.newest.get(request) ?? -1;
   }
 
-  /** Every store answers probes at once. */
+  /** Answers the health probes to all stores at once. */
   private answerProbes(): void {
     for (const probe of this.ctx.sent.filter(({ message }) => message.kind === 'kv.health')) {
       this.ctx.sent.splice(this.ctx.sent.indexOf(probe), 1);
@@ -90,7 +90,7 @@ export class Bench {
     }
   }
 
-  /** Attempts have rising numbers. */
+  /** Answers health probes, and records the newest call id of each operation. Call ids increase with each attempt. */
   private note(): void {
     this.answerProbes();
     for (const { message } of this.ctx.sent) {
@@ -124,7 +124,7 @@ export class Bench {
     }
   }
 
-  /** Time from now until the next request leaves; at most a minute. */
+  /** Runs timers until the client sends a request to a store, and returns the elapsed ms. Returns Infinity after a minute. */
   waitMs(): number {
     const start = this.ctx.nowUs;
     this.answerProbes();

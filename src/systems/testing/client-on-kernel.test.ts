@@ -152,7 +152,7 @@ function build(): { world: World; finished: EventOf<'workload.finished'>[] } {
     firstRegionId: 10,
     firstPeerId: 10,
   });
-  // Half of the leaders PD believes in are wrong.
+  // PD has the wrong leader for half of the Regions.
   pd.bootstrap(REGIONS, [1, 2, 2, 1]);
   const actor = new ClientActor({
     process: 'client-1',

@@ -3,7 +3,7 @@ import { settingValues } from '../../model/settings/index.ts';
 
 type Changes = { readonly [Group in keyof SystemConfig]?: Partial<SystemConfig[Group]> };
 
-/** The settings of a test cluster: those of the real systems, except for `changes`. */
+/** Returns the settings of a test cluster: those of the real systems, except for `changes`. */
 export function configWith(changes: Changes): SystemConfig {
   const groups = Object.entries(settingValues('real')).map(([group, values]) => [
     group,

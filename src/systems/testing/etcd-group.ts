@@ -8,13 +8,13 @@ import { EtcdMembers } from '../etcd/msg.ts';
 import type { EtcdCompare, EtcdEvent, EtcdKeyValue, EtcdRequest, EtcdResponse } from '../etcd/msg.ts';
 import { CONFIG } from './capture-cluster.ts';
 
-/** A replicated etcd alone with clients that never rest, on the real kernel. Tests only. */
+/** A replicated etcd with clients that send requests continuously, on the real kernel. Tests only. */
 
 export const MEMBERS: readonly ProcessId[] = ['pd-1', 'pd-2', 'pd-3'];
 export const TICK_US = 50_000;
 export const ELECTION_US = 300_000;
 
-/** A process with nothing but a member in it. */
+/** A process that runs only an etcd member. */
 class MemberHost implements Actor {
   constructor(readonly member: EtcdMember) {}
   start(ctx: ActorContext): void {
@@ -41,7 +41,7 @@ class MemberHost implements Actor {
   }
 }
 
-/** One answered request of a client, with what it knew before it asked. */
+/** A client's request with its response, and the times of both. */
 export interface AnsweredRequest {
   readonly client: ProcessId;
   readonly askedAt: number;
@@ -55,15 +55,15 @@ const RETRY_US = 30_000;
 const THINK_US = 7_000;
 
 /**
- * Asks one thing after the other: writes a value of its own where the key is as it last saw it, reads, and keeps a lease alive.
- * It also watches everything, from member to member, without a gap.
+ * An etcd client that sends one request at a time: conditional writes of unique values, reads, and keep-alives for a lease. It also watches
+ * all keys, and resumes the watch without a gap when it changes members.
  */
 export class EtcdUser implements Actor {
   readonly answered: AnsweredRequest[] = [];
   readonly seen: EtcdEvent[] = [];
-  /** How often it was told that a member can do nothing, or lost its connection. */
+  /** The number of times that a member reported a failure, or the connection to it was lost. */
   lost = 0;
-  /** How long it waited at most for an answer or the word that there is none. */
+  /** The longest wait for a response or a failure. */
   longestWaitUs = 0;
   asks = true;
   private readonly members: EtcdMembers;

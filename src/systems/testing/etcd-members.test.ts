@@ -7,7 +7,7 @@ import type { EtcdGroup, AnsweredRequest } from './etcd-group.ts';
 import { ELECTION_US, etcdGroup, MEMBERS, TICK_US } from './etcd-group.ts';
 import { partOf } from '../../../tests/matrix.ts';
 
-/** What the keys are after each revision, by the events alone: the plain twin that answers are held against. */
+/** A reference model for checking responses: the keys after each revision, rebuilt from the watch events alone. */
 class Twin {
   private readonly versions: ReadonlyMap<string, EtcdKeyValue>[] = [new Map(), new Map()];
 
@@ -36,7 +36,7 @@ class Twin {
   }
 }
 
-/** Every answer is what the twin would have said at its revision, and no older than what anybody knew when it was asked for. */
+/** Asserts that every response matches the model at its revision, and is no older than any response received before its request. */
 function hold(answered: readonly AnsweredRequest[], twin: Twin): void {
   const answers = answered.toSorted((a, b) => a.answeredAt - b.answeredAt);
   let known = 0;
@@ -66,7 +66,7 @@ function hold(answered: readonly AnsweredRequest[], twin: Twin): void {
 function judge({ users }: EtcdGroup): Twin {
   const [first] = users;
   const events = must(first, 'user').seen;
-  // Revisions only rise, and everybody has seen the same.
+  // Revisions never decrease, and all clients have seen the same events.
   events.forEach(({ kv }, i) =>
     expect(kv.modRevision).toBeGreaterThanOrEqual(events[i - 1]?.kv.modRevision ?? 0),
   );
@@ -79,7 +79,7 @@ function judge({ users }: EtcdGroup): Twin {
   return twin;
 }
 
-/** Five seconds and two election timeouts in ticks of these clocks, and what a retry takes. */
+/** etcd's request timeout (five seconds plus two election timeouts), scaled to these ticks, plus the time for a retry. */
 const TIMEOUT_US = 10 * TICK_US + 2 * ELECTION_US + 4 * TICK_US;
 
 describe('three members of etcd', () => {
@@ -148,7 +148,7 @@ describe('three members of etcd', () => {
       group.run(TIMEOUT_US + ELECTION_US);
       for (const user of users) {
         expect(user.longestWaitUs).toBeLessThanOrEqual(TIMEOUT_US);
-        // A wait counts only once it is over, so each must have been served again.
+        // A wait is recorded only when it ends, so each client must have been served again.
         expect(user.answered.at(-1)?.answeredAt).toBeGreaterThan(killedAt + TIMEOUT_US);
         user.asks = false;
       }
@@ -175,7 +175,7 @@ describe('three members of etcd', () => {
     );
     group.run(50_000);
     const before = user.answered.length;
-    // Less than the member takes to give up: its user stays with it.
+    // This is shorter than the member's request timeout, so its client stays connected to it.
     group.run(ELECTION_US);
     expect(user.answered.length).toBeLessThanOrEqual(before + 1);
     world.external(() => world.healFault('cut'));

@@ -6,8 +6,8 @@ import type { EventOf, TraceEvent, TraceKind } from '../../model/trace.ts';
 import type { ActorContext, Message, Timer, QueuedWork } from '../../sim/actor.ts';
 
 /**
- * An {@link ActorContext} for tests of one actor without a world: it records every effect, and time stands still
- * until the test moves it. Tests only.
+ * An {@link ActorContext} for testing one actor without a world. It records every effect, and time advances only when the test moves it.
+ * Tests only.
  */
 export class FakeContext implements ActorContext {
   readonly self: ProcessId;
@@ -100,7 +100,10 @@ export class FakeContext implements ActorContext {
     return this.writes.splice(0).map((entry) => entry.work);
   }
 
-  /** Moves time to the next timer at or before `untilUs` and takes it; null when there is none, and time is `untilUs`. */
+  /**
+   * Advances time to the next timer at or before `untilUs`, and removes and returns it. If there is none, advances to `untilUs` and returns
+   * null.
+   */
   nextTimer(untilUs: number): Timer | null {
     let first: { readonly atUs: number; readonly timer: Timer } | null = null;
     for (const entry of this.timers) {

@@ -7,7 +7,7 @@ import type { CdcEventBatch, CdcRegister, CdcResolved, CdcRow } from '../tikv/ms
 import { MiniCluster } from './mini-cluster.ts';
 import type { MiniOptions } from './mini-cluster.ts';
 
-/** Stands in for a capture: it subscribes where it is told and remembers what it hears, in order. */
+/** A stub of a capture. It subscribes to the Regions that the test names, and records the events that it receives, in order. */
 export class Listener implements Actor {
   readonly heard: (CdcEventBatch | CdcResolved)[] = [];
 
@@ -46,7 +46,7 @@ export class Listener implements Actor {
   }
 }
 
-/** A cluster with a listener, watched by the checks of what a changefeed promises. */
+/** Creates a cluster with a listener, and runs the checks of resolved ts safety and causality on it. */
 export function listening(options: MiniOptions): { c: MiniCluster; ear: Listener; violations: Violation[] } {
   const c = new MiniCluster(options);
   const ear = new Listener();
@@ -67,7 +67,7 @@ export function listening(options: MiniOptions): { c: MiniCluster; ear: Listener
   return { c, ear, violations };
 }
 
-/** Subscribes the listener to all of a Region, as of the epoch this store knows. */
+/** Subscribes the listener to a whole Region, with the Region epoch that `store` knows. */
 export function subscribe(
   c: MiniCluster,
   store: number,

@@ -15,7 +15,7 @@ import { PD_QUIET, STORE_QUIET } from './quiet.ts';
 
 /** A small upstream cluster for tests: one PD, stores in one AZ each, and a client. */
 
-/** Fast settings: ratios of the real ones, a tenth of their length. */
+/** Settings for fast tests: intervals have the ratios of the real ones, at a tenth of their length. */
 export const TEST_CONFIG: SystemConfig = configWith({
   raft: {
     tickUs: 100_000,
@@ -84,7 +84,7 @@ export const TEST_CONFIG: SystemConfig = configWith({
 export interface MiniOptions {
   readonly seed?: number;
   readonly stores?: number;
-  /** Replicas of each Region at the start, on the first stores; default all. */
+  /** The initial number of replicas of each Region, placed on the first stores. By default, every store has one. */
   readonly replicas?: number;
   readonly splitKeys?: readonly string[];
   readonly workloads?: readonly WorkloadSpec[];
@@ -92,7 +92,7 @@ export interface MiniOptions {
   readonly config?: SystemConfig;
 }
 
-/** A counter workload as the matrix uses it, small. */
+/** Returns a small counter workload, like the one that the test matrix uses. */
 export function counter(threads: number, keys: number): CounterSpec {
   return {
     kind: 'counter',
@@ -210,7 +210,7 @@ export class MiniCluster {
     this.world.external(() => this.adminNow(region, step));
   }
 
-  /** As `admin`, from within `world.external`. */
+  /** Sends an admin request like `admin`, from within `world.external`. */
   adminNow(region: number, step: Step | Order): void {
     const request: AdminRequest = { kind: 'pd.admin', bytes: 64, region, step };
     this.world.inject('pd-1', request);
@@ -220,7 +220,7 @@ export class MiniCluster {
     return this.world.process(`store-${id}`).actor as StoreActor;
   }
 
-  /** Store that leads a Region, 0 when none does. */
+  /** Returns the store that has a Region's leader, or 0 if there is none. */
   leaderOf(region: number): number {
     let found = 0;
     let term = 0;

@@ -13,8 +13,8 @@ export interface Tormented {
 }
 
 /**
- * Hurt, then heal: random splits, (where `moving`) changes of replicas, merges, transfers, crashes, pauses and cuts under load; the checks watch every
- * record. Afterwards everything is healed and the workload must come to its end.
+ * Runs a cluster under load with random splits, merges, leader transfers, crashes and link cuts, and with replica changes if `moving`. The
+ * checks observe every trace record. Then all faults are healed, and the workload must finish.
  */
 export function torment(seed: number, options: MiniOptions = {}, moving = false): Tormented {
   const stores = options.stores ?? 3;
@@ -78,7 +78,7 @@ export function torment(seed: number, options: MiniOptions = {}, moving = false)
   return { cluster, violations, checks };
 }
 
-/** Moves a replica to a store without one, or adds one, or removes one of more than three. */
+/** Returns a random replica change: a move or an addition to a store without a replica, or a removal if every store has one. */
 function changeOfPeers(region: Region, stores: number, rng: Rng): Order | null {
   const taken = region.peers.map((peer) => peer.storeId);
   const free = Array.from({ length: stores }, (_, i) => i + 1).filter((store) => !taken.includes(store));

@@ -12,12 +12,12 @@ export const PD_TIMES = {
   operatorTimeoutUs: 60_000_000,
 };
 
-/** One member of PD, with the test as everybody else. What it writes is durable when the test says so. */
+/** One PD member, for which the test plays all other processes. Its writes become durable when the test flushes them. */
 export class PdBench {
   ctx = new FakeContext('pd-1');
   pd: PdActor;
 
-  /** `settings` of PD differ from a quiet one; the clock begins at `nowUs`. */
+  /** `settings` override `PD_QUIET` and `PD_TIMES`. The clock starts at `nowUs`. */
   constructor(nowUs: number, settings: Partial<PdConfig> = {}) {
     this.ctx.nowUs = nowUs;
     this.pd = new PdActor({
@@ -39,7 +39,7 @@ export class PdBench {
     this.pd.receive(from, { bytes: 64, ...message }, this.ctx);
   }
 
-  /** Crash; writes that were not durable are gone. */
+  /** Crashes PD. Writes that were not durable are lost. */
   crash(): void {
     const { nowUs } = this.ctx;
     this.pd = this.pd.afterCrash();
@@ -47,7 +47,7 @@ export class PdBench {
     this.ctx.nowUs = nowUs;
   }
 
-  /** Runs PD's own timers for a while, each write durable at once. */
+  /** Runs PD's timers for `us`, and makes each write durable at once. */
   run(us: number): void {
     const until = this.ctx.nowUs + us;
     for (let timer = this.ctx.nextTimer(until); timer !== null; timer = this.ctx.nextTimer(until)) {

@@ -1,6 +1,6 @@
 import type { PdConfig, StoreConfig } from '../../model/config.ts';
 
-/** Settings for tests that do not want PD to move anything by itself. Limits are what PD ships with. */
+/** Settings for tests in which PD must not schedule anything by itself. The limits are PD's defaults. */
 export const PD_QUIET = {
   schedulers: ['joint-state-checker'],
   etcdTickUs: 500_000,
@@ -31,7 +31,7 @@ export const PD_QUIET = {
   gcRunIntervalUs: 600_000_000,
 } satisfies Partial<PdConfig>;
 
-/** What a store does on its own only after a long time, or under a load that tests do not have. */
+/** Store settings under which a store acts by itself only after a long time, or under more load than tests have. */
 export const STORE_QUIET = {
   peerStaleCheckUs: 1_000_000,
   abnormalLeaderMissingUs: 60_000_000,

@@ -9,7 +9,7 @@ import { watched } from './watched.ts';
 import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
 
-/** PD's own initiative on the kernel: real stores, real moves, every check watching. */
+/** Tests of PD's schedulers on the kernel, with real stores, real replica moves and all checks. */
 
 const REMOVE: RemoveOperator = { kind: 'pd.remove-operator', bytes: 64, region: 1 };
 
@@ -54,7 +54,7 @@ function created(c: MiniCluster, words: RegExp): number {
   ).length;
 }
 
-/** All leaders on store 1. */
+/** Transfers all leaders to store 1. */
 function gather(c: MiniCluster): void {
   c.run(1);
   for (const { region } of pd(c).state.regions())
@@ -164,7 +164,7 @@ describe('merge-checker', () => {
       c.trace.flatMap(({ at, event }) => (event.kind === 'pd.operator-finished' ? [at] : []));
     c.run(10);
     const [first = 0, , last = 0] = merged();
-    // split-merge-interval after PD’s start, and not again.
+    // Merges wait for split-merge-interval once, after PD's start, and not again after each merge.
     expect(first).toBeGreaterThan(TEST_CONFIG.pd.splitMergeIntervalUs);
     expect(last - first).toBeLessThan(TEST_CONFIG.pd.splitMergeIntervalUs);
     expect(merged()).toHaveLength(3);

@@ -4,7 +4,7 @@ import { formatStatement } from '../../model/words/statement.ts';
 import { MiniCluster } from './mini-cluster.ts';
 import type { MiniOptions } from './mini-cluster.ts';
 
-/** A cluster that every check watches: the first violation throws. */
+/** Creates a cluster that all checks observe. The first violation throws. */
 export function watched(options: MiniOptions): MiniCluster {
   const cluster = new MiniCluster(options);
   const checks = createChecks();
