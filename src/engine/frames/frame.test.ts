@@ -29,3 +29,13 @@ test('the inspector refuses what the engine would, such as a resignation while t
   for (const { action, impossible } of actions)
     expect(impossible === null, action.do).toBe(engine.impossible(action) === null);
 });
+
+test('only the traffic between two zones has a price', () => {
+  const engine = engineOf(tinyScenario(), true);
+  engine.advance(2 * S);
+  const { links } = engine.frame();
+  const busy = links.filter(({ bytesPerS }) => bytesPerS > 0);
+  const priced = busy.map(({ from, to, usdPerMonth }) => [from !== to, usdPerMonth > 0]);
+  expect(priced).toContainEqual([true, true]);
+  expect(priced.filter(([crosses, costs]) => crosses !== costs)).toEqual([]);
+});

@@ -177,9 +177,7 @@ export class PaneQueries {
     const subject = scenario && chooseStoryViewContents(scenario, frame, state).subject;
     if (subject === null || !hasOwnPicture(subject)) return;
     const { fetchRecordsForDiagram } = await import('../subjects/subject.ts');
-    const records = await fetchRecordsForDiagram(subject, Math.ceil(shownAt), (filter) =>
-      this.engine.trace(filter),
-    );
+    const records = await fetchRecordsForDiagram(subject, shownAt, (filter) => this.engine.trace(filter));
     this.store.setState({ subjectRecords: records });
   }
 
