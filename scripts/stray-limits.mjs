@@ -27,7 +27,7 @@ export const EXCEPTIONS = {
   'pd/merge-checker.ts TARGET_MAX_REGIONS': 'it only keeps PD from proposing a merge',
   'recovery/tool.ts STORE_TRIES': 'a tool that gives up ends for good, so no small value is live',
   'streaming/frontend/actor.ts ROWS_KEPT': SHOWN,
-  'ticdc/redo/writer.ts IMPATIENT_TRIES': 'it holds only with a rule off',
+  'ticdc/redo/writer.ts FEW_TRIES': 'it holds only with a rule off',
   'ticdc/retries.ts BACKOFF_CAP': 'it bounds a wait, as a multiple of a setting',
   'tikv-client/call.ts ATTEMPTS_PER_CALL': 'it spaces ids, and ends no retry',
   'tikv/counts.ts SHOWN_MAX': SHOWN,

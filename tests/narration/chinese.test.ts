@@ -50,8 +50,8 @@ describe('Chinese', () => {
   });
 
   it.each([
-    ['first-light', 'MsgApp'],
-    ['az-move', 'MsgVote'],
+    ['first-light', 'MsgAppend'],
+    ['az-move', 'MsgRequestVote'],
     ['fr-2-2-1', 'MsgBroadcast'],
   ])('leaves no English phrase in the inspector of %s', (id, own) => {
     const engine = engineOf(storyOf(id), false);

@@ -20,7 +20,7 @@ test.each<[string, object]>([
     { playing: false, cursor: 300_000, selection: 'store:1', tool: 'rules' },
   ],
   ['#/one-write?t=0&look=instruments', { tool: 'log', lesson: null }],
-  ['#/one-write?t=0&r=0.4.0', { sender: { release: '0.4.0' }, linkNote: 'may-differ' }],
+  ['#/one-write?t=0&r=0.4.0', { linkRelease: { release: '0.4.0' }, linkNote: 'may-differ' }],
   ['#/one-write?edit', { screen: { kind: 'builder' } }],
   ['#/one-write?hunt', { screen: { kind: 'hunt' } }],
   ['#/hunt/R-PREVOTE', { screen: { kind: 'hunt', request: { rule: 'R-PREVOTE' } }, cursor: 0 }],
@@ -49,7 +49,7 @@ test.each<[string, object]>([
   expect(state).toMatchObject({
     screen: { kind: 'run' },
     banner: '',
-    sender: null,
+    linkRelease: null,
     opening: null,
     ...expected,
   });

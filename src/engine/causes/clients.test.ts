@@ -106,7 +106,7 @@ describe('writes', () => {
     ['disaster', 'disaster (recovery)'],
   ])('have one cause during a %s', (cause, words) => {
     const ctx = after('kill process=store-1');
-    Object.defineProperty(ctx.run.watch.service, 'moving', { value: { cause, from: 0 } });
+    Object.defineProperty(ctx.run.watch.service, 'recoveryGap', { value: { cause, from: 0 } });
     expect(waitsIn(ctx)).toEqual([[[], words]]);
   });
 });
