@@ -215,8 +215,8 @@ export const DOZEN_2 = [
     id: 210,
     words: 'a column that is dropped a second time counts as an error',
     file: 'src/systems/sql-server/msg.ts',
-    right: "'1061 (duplicate index)',\n  '1091 (cannot drop)',\n];\n\n/** What a schema",
-    wrong: "'1061 (duplicate index)',\n];\n\n/** What a schema",
+    right: "'1061 (duplicate index)',\n  '1091 (cannot drop)',\n];",
+    wrong: "'1061 (duplicate index)',\n];",
     source: 'pingcap/tidb-binlog#683',
     witness: [
       'run',

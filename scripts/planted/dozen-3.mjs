@@ -277,8 +277,8 @@ export const DOZEN_3 = [
     id: 312,
     words: 'a source whose fetch got no answer never asks again',
     file: 'src/systems/streaming/compute/changefeed-reader.ts',
-    right: 'if (this.asked !== null && atUs < this.asked.atUs + FETCH_TIMEOUT_US) return;',
-    wrong: 'if (this.asked !== null) return;',
+    right: 'if (this.pendingFetch !== null && atUs < this.pendingFetch.atUs + FETCH_TIMEOUT_US) return;',
+    wrong: 'if (this.pendingFetch !== null) return;',
     source: 'MaterializeInc/materialize#6586',
     witness: [
       'run',

@@ -30,7 +30,7 @@ const KINDS = [
   'queue.watermark',
 ] as const;
 
-const PATIENCE_INTERVALS = 3;
+const TIMEOUT_INTERVALS = 3;
 
 /** A running table of a streaming cluster, with the barriers that the meta node has yet to collect and commit. */
 class Table {
@@ -76,7 +76,7 @@ class Cluster {
     for (const [view, { uncollected, uncommitted, idleSince }] of this.tables) {
       const since = uncommitted[0] ?? (uncollected.length === 0 ? idleSince : at);
       const us = at - Math.max(since, this.ableSince);
-      assertHolds(us <= PATIENCE_INTERVALS * intervalUs, [
+      assertHolds(us <= TIMEOUT_INTERVALS * intervalUs, [
         'stream-isolation.stalled',
         stream,
         view,

@@ -21,7 +21,7 @@ import { storeActor, storeIds, storeProcess } from '../servers/stores.ts';
  * After a maintenance plan has made no progress for this long, PD is asked what blocks it. It is asked again only once a second, because
  * answering checks every Region.
  */
-const PATIENCE_US = 2 * US_PER_S;
+const TIMEOUT_US = 2 * US_PER_S;
 
 /** Counts the Regions, replicas and leaders of an imported cluster at every sample. */
 export class ImportedRegionCounter {
@@ -65,7 +65,7 @@ export class ImportedRegionCounter {
     const doneAt = done === before.done ? before.doneAt : now;
     const isWaiting =
       rehearsal === null ? leaving.some(({ id }) => held(id) > 0) : rehearsal.state === 'stalled';
-    const isStuck = isWaiting && hasPd && now - doneAt >= PATIENCE_US;
+    const isStuck = isWaiting && hasPd && now - doneAt >= TIMEOUT_US;
     let obstacle = isStuck ? before.obstacle : null;
     if (isStuck && now % US_PER_S === 0) obstacle = pd.obstacle(now);
 

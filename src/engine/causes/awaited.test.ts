@@ -101,7 +101,7 @@ describe('a lock', () => {
   ) {
     const ctx = after(...script);
     const lock = { startTs: START_TS, primary: encodeRawKey('z') };
-    Object.assign(storeActor(ctx.world.process('store-1')), { ledLock: () => ({ region: 1, lock }) });
+    Object.assign(storeActor(ctx.world.process('store-1')), { lockIfLeader: () => ({ region: 1, lock }) });
     Object.assign(clientActor(ctx.world.process('client-1')), {
       awaitedByTransaction: () => awaited,
       transaction: () => txn,

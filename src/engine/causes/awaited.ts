@@ -172,7 +172,7 @@ export function lockObstacle(
 function followLock(key: string, startTs: Ts, ctx: CauseSearchContext, locks: Holders): MaybeObstacle {
   const { world } = ctx;
   for (const process of world.allProcesses()) {
-    const led = isStore(process) && process.health !== 'down' ? storeActor(process).ledLock(key) : null;
+    const led = isStore(process) && process.health !== 'down' ? storeActor(process).lockIfLeader(key) : null;
     if (led?.lock.startTs !== startTs) continue;
     const since = Math.max(0, world.now - ctx.ageUs(startTs));
     const abandoned = createObstacle(['cause.lock-abandoned', key], [process.id], { since, end: 'lock-ttl' });

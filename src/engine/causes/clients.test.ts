@@ -161,7 +161,7 @@ describe('a reader', () => {
     Object.defineProperties(readerActor(process), {
       busyThreads: { value: () => [] },
       recent: { value: { ended: [{ trouble: failure }] } },
-      tally: { value: { silentSinceUs: 0 } },
+      tally: { value: { outageSinceUs: 0 } },
     });
     expect(formatCause(readClientWaitCause(process, ctx))).toBe(cause);
   });

@@ -142,7 +142,7 @@ export function readClientWaitCause(reader: Process, ctx: CauseSearchContext): C
   const slow = slowRequests(reader, ctx);
   const since = Math.min(
     slow[0]?.since ?? world.now,
-    actor.hasWorkLeft ? (actor.tally.silentSinceUs ?? world.now) : world.now,
+    actor.hasWorkLeft ? (actor.tally.outageSinceUs ?? world.now) : world.now,
   );
   const found = worstObstacle(...slow.map((each) => each.found), ofLastRead(reader, ctx));
   return blocksAllProgress(found) || world.now - since > readOutageThresholdUs(run.watch.thresholds.waitsUs)

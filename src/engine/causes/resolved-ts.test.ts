@@ -116,7 +116,7 @@ describe('a round of the leader', () => {
         startTs: composeTs(NOW / MS - ms, 0),
       };
       const ctx = waiting({ lock: { ...lock, sinceUs: NOW - ms * MS } });
-      Object.assign(storeActor(ctx.world.process('store-1')), { ledLock: () => ({ region: 1, lock }) });
+      Object.assign(storeActor(ctx.world.process('store-1')), { lockIfLeader: () => ({ region: 1, lock }) });
       return resolvedTsObstacle('store-1', regionOf(ctx, 1), ctx)?.says[0];
     };
     expect([behind(10), behind(200)]).toEqual(['cause.next-round', 'cause.lock-abandoned']);

@@ -97,8 +97,8 @@ export class ClientHistory {
    */
   private look(client: ClientActor): void {
     const from = this.unseen.get(client.process) ?? 0;
-    if (from === client.comingRequest) return;
-    this.unseen.set(client.process, client.comingRequest);
+    if (from === client.nextRequestNumber) return;
+    this.unseen.set(client.process, client.nextRequestNumber);
     const latest = this.threads.get(client.process) ?? new Map<number, number>();
     this.threads.set(client.process, latest);
     for (const { slot, workload } of client.busyThreads()) {

@@ -92,7 +92,7 @@ function lockTimers(
     if (heldBy?.[0] === 'held.transaction-lock' && awaited.size < 32) awaited.set(heldBy[2], heldBy[1]);
   const find = (key: string, startTs: Ts) => {
     for (const store of stores) {
-      const led = storeActor(store).ledLock(key);
+      const led = storeActor(store).lockIfLeader(key);
       if (led?.lock.startTs === startTs) return { owner: store.id, ...led };
     }
     return null;

@@ -34,7 +34,7 @@ function played(
 }
 
 describe('an index in TiDB', () => {
-  const IMPATIENT = `${TIDB}?write-timeout=1s`;
+  const SHORT_TIMEOUT = `${TIDB}?write-timeout=1s`;
 
   test.each([
     ['TRUNCATE TABLE', [`13s ${TRUNCATE}`]],
@@ -43,7 +43,7 @@ describe('an index in TiDB', () => {
     ['TRUNCATE TABLE', [`13s ${TRUNCATE}`, '17s resignOwner']],
     ['TRUNCATE TABLE', ['12.5s kill process=tidb-1', `13s ${TRUNCATE}`, '15s restart process=tidb-1']],
   ])('is waited for, and %s is sent once (tiflow#10682): %j', (verb, script) => {
-    const { applied, states, all, report, engine } = played([IMPATIENT], 30, 45, [INDEX, ...script]);
+    const { applied, states, all, report, engine } = played([SHORT_TIMEOUT], 30, 45, [INDEX, ...script]);
     expect(applied).toEqual(['ADD INDEX', verb]);
     expect([all('ddl.queued'), states, engine.violations, report.damage]).toEqual([[], ['normal'], [], []]);
   });

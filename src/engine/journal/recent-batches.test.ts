@@ -13,7 +13,7 @@ const IN_FLIGHT = fakeRaftBatch(99, WAY, [
 /** A stub world whose stores reject no message. */
 const WORLD = {
   flight: (seq: number) => (seq === IN_FLIGHT.seq ? IN_FLIGHT : null),
-  process: (id: string) => stubStoreProcess({ id, turnsAway: () => false }),
+  process: (id: string) => stubStoreProcess({ id, dropsRaftMessage: () => false }),
 } as World;
 
 function deliveredOf(...batches: Delivery[]): RecentRaftBatches {

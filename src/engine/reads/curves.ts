@@ -20,7 +20,7 @@ export function sampleReadLatencies(
   return readClientTallies({ scenario, world }).map(({ id, tally }, i) => {
     const { answered, latencySumUs } = tally;
     const before = previous[i] ?? { answered: 0, latencySumUs: 0 };
-    const silentUs = tally.presentSilence(world.now)?.lengthUs ?? 0;
+    const silentUs = tally.currentOutage(world.now)?.lengthUs ?? 0;
     if (answered > before.answered)
       series.onPeak(
         world.now,

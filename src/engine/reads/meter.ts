@@ -41,7 +41,7 @@ function countsOf(run: Run) {
   const { world, watch } = run;
   const isLong = (us: number) => us > watch.thresholds.waitsUs;
   return readClientTallies(run).map(({ id, process, tally, ages }) => {
-    const silentUs = tally.presentSilence(world.now)?.lengthUs ?? 0;
+    const silentUs = tally.currentOutage(world.now)?.lengthUs ?? 0;
     return {
       ...{ id, answered: tally.answered, failed: tally.failed, tookUs: tally.latencySumUs },
       isUp: process.health === 'up',

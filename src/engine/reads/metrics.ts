@@ -9,7 +9,7 @@ export function readClientMetrics(run: Run): Sample[] {
   return readClientTallies(run).flatMap(({ process, tally }): Sample[] => {
     if (process.health !== 'up') return [];
     const labels = { instance: process.id, zone: process.zone };
-    const silentUs = tally.presentSilence(world.now)?.lengthUs ?? 0;
+    const silentUs = tally.currentOutage(world.now)?.lengthUs ?? 0;
     return [
       { name: 'raftide_read_seconds_sum', labels, value: tally.latencySumUs / US_PER_S },
       { name: 'raftide_read_seconds_count', labels, value: tally.answered },

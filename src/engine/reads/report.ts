@@ -34,7 +34,7 @@ export function readsOutcome(run: Run, ctx: CauseSearchContext): ReadsOutcome {
   const gapsOf = (isOpen: boolean) =>
     readers
       .flatMap(({ id: reader, process, tally }): ReadGap[] => {
-        const silence = isOpen ? tally.presentSilence(world.now) : tally.longestSilence(world.now);
+        const silence = isOpen ? tally.currentOutage(world.now) : tally.longestOutage(world.now);
         const stops = stopsOf(process.id, run).filter((stop) => stop.isOpen || !isOpen);
         const [longest] = [...stops, ...(silence === null ? [] : [silence])].sort(
           (a, b) => b.lengthUs - a.lengthUs,
@@ -86,7 +86,7 @@ export function readerReports(run: Run): ReaderReport[] {
       ...{ id, az: process.zone, issued, answered, failed, waiting },
       longestGapMs:
         Math.max(
-          ...[tally.longestSilence(run.world.now), ...stopsOf(process.id, run)].map(
+          ...[tally.longestOutage(run.world.now), ...stopsOf(process.id, run)].map(
             ({ lengthUs }) => lengthUs,
           ),
         ) / US_PER_MS,
@@ -109,7 +109,7 @@ export function readerReports(run: Run): ReaderReport[] {
 export function readerWarnings(run: Run, format: (cause: ClientFailure) => string): string[] {
   return readClientTallies(run).flatMap(({ id, process, tally }) => {
     const { issued, failed, lastFailure, served, fallbacks } = tally;
-    const { sinceUs, lengthUs, cause } = tally.longestSilence(run.world.now);
+    const { sinceUs, lengthUs, cause } = tally.longestOutage(run.world.now);
     const why = cause === null ? 'no store answered' : format(cause);
     const stop = stopsOf(process.id, run).find(({ isOpen }) => isOpen);
     const warnings = [

@@ -57,7 +57,7 @@ export function readClientRowOf(spec: ReadsWorkload, { scenario, world }: Run): 
     lastKey: encodeRawKey(accountKey(firstAccount + accounts - 1)),
     gcSafePoint: oracle.gcSafePoint,
     startsAt: startsAt > world.now ? startsAt : null,
-    silentSince: isIdle ? null : tally.silentSinceUs,
+    silentSince: isIdle ? null : tally.outageSinceUs,
     open: isDown ? null : recent.oldestOpen,
     ended: recent.ended,
   };

@@ -47,7 +47,7 @@ export function recoveryToolsOf(
   world: World,
 ): { readonly id: ProcessId; readonly tool: Tool; readonly working: boolean }[] {
   return [...world.allProcesses()].flatMap(({ id, actor, health }) =>
-    actor instanceof Tool ? [{ id, tool: actor, working: health !== 'down' && !actor.over }] : [],
+    actor instanceof Tool ? [{ id, tool: actor, working: health !== 'down' && !actor.hasExited }] : [],
   );
 }
 

@@ -69,7 +69,7 @@ export function unansweredRequestAges(world: World): QuantileSketch {
   const waits = new QuantileSketch();
   for (const process of world.allProcesses()) {
     if (process.kind !== 'client' || process.health === 'down') continue;
-    waits.merge(clientActor(process).unanswered(world.now));
+    waits.merge(clientActor(process).unansweredLatencies(world.now));
   }
   return waits;
 }

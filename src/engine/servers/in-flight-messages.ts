@@ -124,7 +124,7 @@ function pushBatch(rows: InFlightMessageRow[], delivery: Delivery, batch: RaftBa
 }
 
 export function isRaftMessageRejected(item: RegionRaftMessage, to: ProcessId, world: World): boolean {
-  return item.message.reject || storeActor(world.process(to)).turnsAway(item);
+  return item.message.reject || storeActor(world.process(to)).dropsRaftMessage(item);
 }
 
 function rowOf(delivery: Delivery, world: World): InFlightMessageRow {

@@ -104,7 +104,7 @@ export function joinStore(
   const process = storeProcess(storeId);
   const builder = new WorldBuilder(scenario, world);
   const rng = builder.chance.fork(`${process}/raft`);
-  const actor = storeOf(world, ids[0] ?? 0).newcomer({ ...place, process, storeId, rng });
+  const actor = storeOf(world, ids[0] ?? 0).createJoiningStore({ ...place, process, storeId, rng });
   builder.add(process, 'store', 'upstream', place.zone, actor);
   return process;
 }

@@ -111,10 +111,10 @@ export const STREAM_HANDLERS = {
     if (cluster === undefined) return [fail(whyNoProcess(process, world) ?? ['no.compute-node', process])];
     const { spec, meta } = cluster;
     const node = computeProcessesOf(spec).indexOf(process) + 1;
-    if (!meta.heardUs.has(node))
+    if (!meta.lastHeartbeatUs.has(node))
       return [fail(whyProcessIsNotUp(metaProcessOf(spec.id), world) ?? ['no.registered', process])];
     return [
-      meta.heardUs.size > 1
+      meta.lastHeartbeatUs.size > 1
         ? ok([metaProcessOf(spec.id), { kind: 'stream.unregister', node }])
         : fail(['no.last-node', process]),
     ];

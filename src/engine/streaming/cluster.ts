@@ -103,7 +103,10 @@ export class StreamingCluster {
   expiries(): ReadonlyMap<ProcessId, SimTime> {
     const { id, nodeTimeoutUs } = this.spec;
     return new Map(
-      [...this.meta.heardUs].map(([node, heardUs]) => [computeProcessOf(id, node), heardUs + nodeTimeoutUs]),
+      [...this.meta.lastHeartbeatUs].map(([node, heardUs]) => [
+        computeProcessOf(id, node),
+        heardUs + nodeTimeoutUs,
+      ]),
     );
   }
 

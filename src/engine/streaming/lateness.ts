@@ -2,9 +2,9 @@ import type { ProcessId } from '../../model/ids.ts';
 import { frontendProcessOf, metaProcessOf, storageProcessOf } from '../../model/streaming/spec.ts';
 import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { ViewHoldReason } from '../../model/words/streaming.ts';
-import { laggardOf, mergingInto } from '../../systems/streaming/meta/barriers.ts';
-import type { Pending } from '../../systems/streaming/meta/state.ts';
-import { whoRestarts } from '../../systems/streaming/scope.ts';
+import { laggingReaderOf, mergingInto } from '../../systems/streaming/meta/barriers.ts';
+import type { InFlightBarrier } from '../../systems/streaming/meta/state.ts';
+import { groupsToRestart } from '../../systems/streaming/scope.ts';
 import {
   epochsBehind,
   isOverloaded,
@@ -63,7 +63,7 @@ function firstAway(processes: readonly ProcessId[], { world }: StreamingCluster)
 }
 
 function ofOpening(view: StoredView, cluster: StreamingCluster): Chain {
-  const views = whoRestarts([view.name], cluster.meta.version).flat();
+  const views = groupsToRestart([view.name], cluster.meta.version).flat();
   const away = firstAway(
     [...views.map((each) => cluster.processOf(each)), storageProcessOf(cluster.spec.id)],
     cluster,
@@ -78,7 +78,7 @@ function ofStorage(view: StoredView, cluster: StreamingCluster): Chain {
 }
 
 /** Returns what delays a streaming barrier, starting at the first view on its path that has not reported it. */
-function ofBarrier(view: StoredView, barrier: Pending, cluster: StreamingCluster): Chain {
+function ofBarrier(view: StoredView, barrier: InFlightBarrier, cluster: StreamingCluster): Chain {
   const { meta, world } = cluster;
   const open = meta.sharesOf(barrier).filter(({ share }) => !share.collected);
   const holder = (open.find(({ share }) => share.stage === 'injecting') ?? holderAmong(open, cluster))?.view;
@@ -111,7 +111,7 @@ function ofCommit(view: StoredView, { meta, world, spec }: StreamingCluster): Ch
  * Returns the view that has not yet finished a barrier. `open` lists the views that the meta node waits for. Some of them may be done,
  * because a unary RPC answers for all actors of a node at once.
  */
-function holderAmong<T extends { readonly view: StoredView; readonly share: Pending }>(
+function holderAmong<T extends { readonly view: StoredView; readonly share: InFlightBarrier }>(
   open: readonly T[],
   cluster: StreamingCluster,
 ): T | undefined {
@@ -162,7 +162,7 @@ function ofInput(view: StoredView, cluster: StreamingCluster): Chain {
   const upstream = ofUpstream(view, cluster);
   if (upstream.length > 0) return upstream;
   const actor = cluster.actorOf(view);
-  const laggard = actor?.held === true ? laggardOf(view, meta.version) : undefined;
+  const laggard = actor?.held === true ? laggingReaderOf(view, meta.version) : undefined;
   if (laggard !== undefined)
     return [['late.lag-limit', laggard.name, meta.version.params.maxLagEpochs], ...ofActor(laggard, cluster)];
   if (actor === undefined || actor.busy || actor.blockedBy !== undefined) return ofActor(view, cluster);

@@ -45,7 +45,7 @@ export class BrokerActor implements Actor {
   /** By topic, the watermark that was appended last. Every partition gets each watermark. */
   private watermarks = new Map<string, Ts>();
   /** By topic: each watermark that was higher than all before it, and when it was appended. */
-  private rises = new Map<string, SharedLog<{ readonly ts: Ts; readonly atUs: number }>>();
+  private watermarkHistory = new Map<string, SharedLog<{ readonly ts: Ts; readonly atUs: number }>>();
 
   start(ctx: ActorContext): void {
     ctx.sometimes('target.broker-restarted', this.topics.size > 0);
@@ -135,7 +135,7 @@ export class BrokerActor implements Actor {
 
   /** Returns the time at which the first watermark at or above `ts` was appended, if there is one. */
   coveredAt(topic: string, ts: Ts): number | undefined {
-    const rises = this.rises.get(topic);
+    const rises = this.watermarkHistory.get(topic);
     let place = rises?.length ?? 0;
     while ((rises?.at(place - 1)?.ts ?? -1) >= ts) place--;
     return rises?.at(place)?.atUs;
@@ -144,7 +144,7 @@ export class BrokerActor implements Actor {
   clone(): BrokerActor {
     const copy = new BrokerActor();
     copy.watermarks = new Map(this.watermarks);
-    for (const [name, rises] of this.rises) copy.rises.set(name, rises.clone());
+    for (const [name, rises] of this.watermarkHistory) copy.watermarkHistory.set(name, rises.clone());
     for (const [name, logs] of this.topics)
       copy.topics.set(
         name,
@@ -181,9 +181,9 @@ export class BrokerActor implements Actor {
     for (const [i, { watermark: ts }] of records.entries())
       if (ts > TS_ZERO) {
         this.watermarks.set(topic, ts);
-        const rises = this.rises.get(topic) ?? SharedLog.empty();
+        const rises = this.watermarkHistory.get(topic) ?? SharedLog.empty();
         if (this.coveredAt(topic, ts) === undefined) rises.push({ ts, atUs: ctx.monotonicUs() });
-        this.rises.set(topic, rises);
+        this.watermarkHistory.set(topic, rises);
         ctx.trace({ kind: 'queue.watermark', ...where, offset: offset + i, ts });
       }
   }

@@ -29,7 +29,7 @@ import type { ClientOptions, ClientTotals } from './options.ts';
 import { ONE_OFF } from './slot.ts';
 import type { OpSpec, Slot } from './slot.ts';
 import { Slots } from './slots.ts';
-import { begin, rest, resume, setFactor, step } from './threads.ts';
+import { begin, scheduleNext, resume, setFactor, step } from './threads.ts';
 import type { ThreadHost, ThreadTimer } from './threads.ts';
 import type { Caller, ClientHost } from '../tikv-client/caller.ts';
 import { TikvClient } from '../tikv-client/client.ts';
@@ -69,7 +69,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   private sweeping = false;
   private oneOff = { issued: 0, acked: 0, failed: 0, unknown: 0 };
   /** The latencies of the operations that the client gave up on. */
-  private givenUp = new QuantileSketch();
+  private givenUpLatencies = new QuantileSketch();
 
   constructor(options: ClientOptions, run = 0, nextRequest = 1) {
     this.options = options;
@@ -126,7 +126,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   }
 
   /** The number that the client's next request will have. */
-  get comingRequest(): number {
+  get nextRequestNumber(): number {
     return this.nextRequest;
   }
 
@@ -188,7 +188,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   /** True if some workload has an unfinished thread and a load factor above 0. */
   get hasWorkLeft(): boolean {
-    return this.workloads.some(({ active, times }) => active > 0 && times > 0);
+    return this.workloads.some(({ active, loadFactor }) => active > 0 && loadFactor > 0);
   }
 
   get threads(): number {
@@ -201,8 +201,8 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   }
 
   /** Returns the waiting times of the operations that were given up or are still outstanding. */
-  unanswered(monotonicUs: number): QuantileSketch {
-    const waits = this.givenUp.clone();
+  unansweredLatencies(monotonicUs: number): QuantileSketch {
+    const waits = this.givenUpLatencies.clone();
     for (const { invokedAtUs } of this.slots.busy()) waits.add(monotonicUs - invokedAtUs);
     return waits;
   }
@@ -284,12 +284,12 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   }
 
   /** Returns a new client of the same class in its initial state, for `clone` and `afterCrash` to fill in. */
-  protected blank(run: number, nextRequest: number): ClientActor {
+  protected createEmpty(run: number, nextRequest: number): ClientActor {
     return new ClientActor({ ...this.options, workloads: [] }, run, nextRequest);
   }
 
   clone(): ClientActor {
-    const copy = this.blank(this.run, this.nextRequest);
+    const copy = this.createEmpty(this.run, this.nextRequest);
     copy.slots = this.slots.clone();
     copy.workloads = this.workloads.map((workload) => workload.clone());
     copy.tikv = this.tikv.clone();
@@ -297,17 +297,17 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     copy.lastId = this.lastId;
     copy.busy = this.busy;
     copy.sweeping = this.sweeping;
-    copy.givenUp = this.givenUp.clone();
+    copy.givenUpLatencies = this.givenUpLatencies.clone();
     copy.oneOff = { ...this.oneOff };
     return copy;
   }
 
   /** Returns the restarted client. Outstanding operations never get an outcome. Request numbers continue, so they stay unique. */
   afterCrash(): ClientActor {
-    const next = this.blank(this.run + 1, this.nextRequest);
+    const next = this.createEmpty(this.run + 1, this.nextRequest);
     next.lastId = this.lastId;
     next.ddl = this.ddl.afterCrash();
-    next.workloads = this.workloads.map((workload) => workload.anew(this.run + 1));
+    next.workloads = this.workloads.map((workload) => workload.afterRestart(this.run + 1));
     for (const workload of next.workloads) if (isBurst(workload.id)) workload.active = 0;
     // The threads start over. The outcomes of one-off operations stay unknown.
     next.slots = new Slots();
@@ -319,13 +319,13 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   private onBegin(index: number, ctx: ActorContext): void {
     const workload = must(this.workloads[index], 'workload');
-    begin(this.slots.extendedTo(index, workload.threadsAt(workload.times)), workload, this, ctx);
+    begin(this.slots.extendedTo(index, workload.threadsAt(workload.loadFactor)), workload, this, ctx);
   }
 
   /** Applies a new load factor to the workloads. A burst keeps the rate that it was given. */
   private onLoad({ times }: ClientLoad, ctx: ActorContext): void {
     for (const [index, workload] of this.workloads.entries())
-      if (!isBurst(workload.id) && workload.times !== times)
+      if (!isBurst(workload.id) && workload.loadFactor !== times)
         setFactor(times, this.slots.extendedTo(index, workload.threadsAt(times)), workload, this, ctx);
   }
 
@@ -359,13 +359,13 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   private onNext(slot: Slot, changes: number, ctx: ActorContext): void {
     const workload = this.workload(slot);
-    if (changes === workload.changes) step(slot, workload, this, ctx);
+    if (changes === workload.loadFactorChanges) step(slot, workload, this, ctx);
   }
 
   private onPhase(index: number, ctx: ActorContext): void {
     const workload = must(this.workloads[index], 'workload');
     workload.released = true;
-    workload.meeting = 0;
+    workload.threadsAtBarrier = 0;
     if (workload.loadsFirst)
       ctx.trace({ kind: 'workload.loaded', client: this.process, workload: workload.id });
     for (const slot of this.slots.ofWorkload(index).slice(0, workload.threads)) {
@@ -382,7 +382,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
       return;
     }
     const slot = this.slots.transactions().find((each) => scriptOf(each)?.name === txn);
-    if (slot === undefined) skipStatement(txn, typed, this.anotherRequest(), this.process, ctx);
+    if (slot === undefined) skipStatement(txn, typed, this.allocateRequestNumber(), this.process, ctx);
     else onStatement(slot, { statement, typed }, this, ctx);
   }
 
@@ -396,7 +396,9 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     slot.invokedAtUs = ctx.monotonicUs();
     const workload = slot.owner === ONE_OFF ? null : this.workload(slot);
     slot.deadlineUs =
-      workload?.patient === true ? Infinity : slot.invokedAtUs + ctx.limit('client.op-seconds') * US_PER_S;
+      workload?.retriesForever === true
+        ? Infinity
+        : slot.invokedAtUs + ctx.limit('client.op-seconds') * US_PER_S;
     this.busy++;
     if (workload === null) this.oneOff.issued++;
     else {
@@ -435,7 +437,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     ctx.setTimer(us, timer);
   }
 
-  tell(slot: Slot, answer: Answered, ctx: ActorContext): void {
+  answerConsole(slot: Slot, answer: Answered, ctx: ActorContext): void {
     if (slot.typed === '') return;
     const { request, typed } = slot;
     ctx.trace({ kind: 'client.answered', client: this.process, request, typed, answer });
@@ -450,7 +452,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     this.tikv.forget(slot);
     if (slot.isBackground) {
       slot.isBackground = false;
-      this.slots.giveBack(slot);
+      this.slots.release(slot);
       return;
     }
     slot.busy = false;
@@ -461,7 +463,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
       ctx.report({ is: 'read-failed', client: this.process });
     if (slot.owner === ONE_OFF) {
       this.oneOff[how]++;
-      this.slots.giveBack(slot);
+      this.slots.release(slot);
       const { program } = slot.spec as Partial<TxnSpec>;
       if (program?.type === 'job') this.ddl.onEnded(program.job, how, workOf(slot), ctx);
       return;
@@ -470,10 +472,10 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     workload[how]++;
     workload.inFlight--;
     workload.onEnded(slot.thread, slot.spec, how, slot.work);
-    rest(slot, workload, this, ctx);
+    scheduleNext(slot, workload, this, ctx);
   }
 
-  anotherRequest(): number {
+  allocateRequestNumber(): number {
     return this.nextRequest++;
   }
 
@@ -487,7 +489,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return this.slots.get(index);
   }
 
-  onceOnly(caller: Caller): boolean {
+  isNonIdempotent(caller: Caller): boolean {
     return (
       operationOf(this.callerOf(caller.index).spec).onceOnly === true && ruleOn(this.rules, 'R-CAS-ONCE')
     );
@@ -500,14 +502,14 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   onGaveUp(call: Call, error: ClientFailure, ctx: ActorContext): void {
     const slot = this.callerOf(call.caller);
-    if (slot.busy) this.givenUp.add(ctx.monotonicUs() - slot.invokedAtUs);
+    if (slot.busy) this.givenUpLatencies.add(ctx.monotonicUs() - slot.invokedAtUs);
     ctx.sometimes('limit.client.op-seconds', slot.deadlineUs - ctx.monotonicUs() < US_PER_S);
     operationOf(slot.spec).onGaveUp(slot, call, error, this, ctx);
   }
 
-  onScattered(call: Call, range: KeyRange, ctx: ActorContext): void {
+  onSpansRegions(call: Call, range: KeyRange, ctx: ActorContext): void {
     const slot = this.callerOf(call.caller);
-    operationOf(slot.spec).onScattered?.(slot, call, range, this, ctx);
+    operationOf(slot.spec).onSpansRegions?.(slot, call, range, this, ctx);
   }
 
   onTs(caller: number, ts: Ts, ctx: ActorContext): void {
@@ -525,7 +527,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   onNoTs(caller: number, ctx: ActorContext): void {
     const slot = this.callerOf(caller);
-    if (slot.busy) this.givenUp.add(ctx.monotonicUs() - slot.invokedAtUs);
+    if (slot.busy) this.givenUpLatencies.add(ctx.monotonicUs() - slot.invokedAtUs);
     ctx.sometimes('limit.client.op-seconds', slot.busy);
     operationOf(slot.spec).onNoTs?.(slot, ['failure.no-timestamp'], this, ctx);
   }

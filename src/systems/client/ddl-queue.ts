@@ -30,7 +30,7 @@ export class DdlQueue {
 
   submit(job: DdlJob, sql: string, ctx: ActorContext): void {
     this.jobs = [...this.jobs, job];
-    ctx.trace({ kind: 'ddl.submitted', ...named(job), sql });
+    ctx.trace({ kind: 'ddl.submitted', ...traceFieldsOf(job), sql });
     this.startJobs(ctx);
   }
 
@@ -48,7 +48,7 @@ export class DdlQueue {
     this.running = this.running.filter((version) => version !== job.version);
     if (how === 'acked') {
       this.jobs = this.jobs.filter(({ version }) => version !== job.version);
-      ctx.trace({ kind: 'ddl.done', ...named(job), ts: mutations.length > 0 ? commitTs : startTs });
+      ctx.trace({ kind: 'ddl.done', ...traceFieldsOf(job), ts: mutations.length > 0 ? commitTs : startTs });
     }
     this.startJobs(ctx);
   }
@@ -82,7 +82,7 @@ function namesOf(job: DdlJob): readonly string[] {
   );
 }
 
-function named(job: DdlJob) {
+function traceFieldsOf(job: DdlJob) {
   const [verb, table] = ddlVerbAndTable(job);
   return { version: job.version, verb, table };
 }

@@ -6,10 +6,10 @@ import type { Ts } from '../../model/ts.ts';
 import type { ConsoleAnswer as Answered, ClientFailure } from '../../model/words/clients.ts';
 import type { ActorContext } from '../../sim/actor.ts';
 import type { Answer, Call, CallSpec } from '../tikv-client/call.ts';
-import type { Ending } from '../tikv-client/txn/host.ts';
+import type { TxnOutcome } from '../tikv-client/txn/host.ts';
 import type { Slot } from './slot.ts';
 
-export type { Ending };
+export type { TxnOutcome as Ending };
 
 /**
  * The services that the client offers to an operation. The client handles Region errors, lost responses, routing and backoff. An operation
@@ -25,7 +25,7 @@ export interface OperationHost {
   /** Cancels the calls in flight. The operation continues. */
   cancel(slot: Slot): void;
   /** Allocates another request number, because the trace records an operation on several keys as one operation per key. */
-  anotherRequest(): number;
+  allocateRequestNumber(): number;
   /** Requests a timestamp from PD, which is delivered to `onTs`. */
   askTs(slot: Slot, ctx: ActorContext): void;
   /** Calls `onWake` after `us`, unless the operation has ended by then. */
@@ -36,9 +36,9 @@ export interface OperationHost {
    */
   background(slot: Slot, ctx: ActorContext): Slot;
   /** Ends the operation, and discards its calls in flight. */
-  end(slot: Slot, how: Ending, ctx: ActorContext): void;
+  end(slot: Slot, how: TxnOutcome, ctx: ActorContext): void;
   /** Shows the result in the console if the user typed the operation. Must be called before `end`. */
-  tell(slot: Slot, answer: Answered, ctx: ActorContext): void;
+  answerConsole(slot: Slot, answer: Answered, ctx: ActorContext): void;
 }
 
 /**
@@ -58,7 +58,7 @@ export interface OperationKind {
    */
   onGaveUp(slot: Slot, call: Call, error: ClientFailure, host: OperationHost, ctx: ActorContext): void;
   /** Handles a call that was not sent because its keys are in several Regions. `range` is the range of the first key's Region. */
-  onScattered?(slot: Slot, call: Call, range: KeyRange, host: OperationHost, ctx: ActorContext): void;
+  onSpansRegions?(slot: Slot, call: Call, range: KeyRange, host: OperationHost, ctx: ActorContext): void;
   onTs?(slot: Slot, ts: Ts, host: OperationHost, ctx: ActorContext): void;
   onWake?(slot: Slot, host: OperationHost, ctx: ActorContext): void;
   /** Handles the case that PD returned no timestamp before the deadline. */

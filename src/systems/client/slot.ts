@@ -21,13 +21,13 @@ export class Slot {
   /** The name of the thread's random stream, or '' before its first draw. */
   stream = '';
   /** The number of operations that the thread has started. */
-  made = 0;
+  opsStarted = 0;
   /** The time at which the thread's latest operation was or is due. */
   dueUs = 0;
   /** True if the thread has finished its workload. */
   isDone = false;
   /** True if the thread waits for the timer of its next operation. */
-  isResting = false;
+  isPausing = false;
 
   busy = false;
   /** True if the operation is open, and waits only for the application's next statement. */
@@ -58,10 +58,10 @@ export class Slot {
   clone(): Slot {
     const copy = new Slot(this.index, this.owner, this.thread);
     copy.stream = this.stream;
-    copy.made = this.made;
+    copy.opsStarted = this.opsStarted;
     copy.dueUs = this.dueUs;
     copy.isDone = this.isDone;
-    copy.isResting = this.isResting;
+    copy.isPausing = this.isPausing;
     copy.busy = this.busy;
     copy.isIdle = this.isIdle;
     copy.isBackground = this.isBackground;

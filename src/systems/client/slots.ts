@@ -56,7 +56,7 @@ export class Slots {
     return slot;
   }
 
-  giveBack(slot: Slot): void {
+  release(slot: Slot): void {
     this.free.push(slot.index);
   }
 

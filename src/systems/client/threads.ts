@@ -21,18 +21,20 @@ const IDLE_US = 100 * US_PER_MS;
 
 /** Runs a thread's next step. */
 export function step(slot: Slot, workload: Workload, host: ThreadHost, ctx: ActorContext): void {
-  slot.isResting = false;
-  const move = workload.moveOf(slot.thread, slot.made, ctx.monotonicUs(), () => rngOf(slot, workload, ctx));
+  slot.isPausing = false;
+  const move = workload.nextStepOf(slot.thread, slot.opsStarted, ctx.monotonicUs(), () =>
+    rngOf(slot, workload, ctx),
+  );
   switch (move.type) {
     case 'op':
-      slot.made++;
+      slot.opsStarted++;
       host.begin(slot, move.op, '', ctx);
       return;
     case 'meet':
-      workload.meeting++;
-      if (workload.meeting === workload.threads) {
+      workload.threadsAtBarrier++;
+      if (workload.threadsAtBarrier === workload.threads) {
         const timer: ThreadTimer = { kind: 'client.phase', workload: slot.owner };
-        ctx.setTimer(workload.meetingUs, timer);
+        ctx.setTimer(workload.barrierPauseUs, timer);
       }
       return;
     case 'idle':
@@ -53,16 +55,16 @@ export function step(slot: Slot, workload: Workload, host: ThreadHost, ctx: Acto
 }
 
 /** Schedules a thread's next step, after an operation or at the start. A step that is already due runs at once. */
-export function rest(slot: Slot, workload: Workload, host: ThreadHost, ctx: ActorContext): void {
+export function scheduleNext(slot: Slot, workload: Workload, host: ThreadHost, ctx: ActorContext): void {
   const now = ctx.monotonicUs();
   slot.dueUs = workload.nextDueUs(slot.dueUs, now, () => rngOf(slot, workload, ctx));
   if (slot.dueUs <= now) step(slot, workload, host, ctx);
   else sleep(slot, workload, slot.dueUs - now, ctx);
 }
 
-function sleep(slot: Slot, { changes }: Workload, us: number, ctx: ActorContext): void {
-  slot.isResting = true;
-  const timer: ThreadTimer = { kind: 'client.next', slot: slot.index, changes };
+function sleep(slot: Slot, { loadFactorChanges }: Workload, us: number, ctx: ActorContext): void {
+  slot.isPausing = true;
+  const timer: ThreadTimer = { kind: 'client.next', slot: slot.index, changes: loadFactorChanges };
   ctx.setTimer(us, timer);
 }
 
@@ -71,7 +73,7 @@ export function begin(slots: readonly Slot[], workload: Workload, host: ThreadHo
   workload.hasBegun = true;
   for (const slot of slots.slice(0, workload.threads)) {
     slot.dueUs = ctx.monotonicUs();
-    if (workload.spread) rest(slot, workload, host, ctx);
+    if (workload.staggersStart) scheduleNext(slot, workload, host, ctx);
     else step(slot, workload, host, ctx);
   }
   startAdded(slots, workload, host, ctx);
@@ -85,11 +87,11 @@ export function setFactor(
   host: ThreadHost,
   ctx: ActorContext,
 ): void {
-  workload.times = times;
-  workload.changes++;
-  for (const slot of slots.filter(({ isResting }) => isResting)) {
+  workload.loadFactor = times;
+  workload.loadFactorChanges++;
+  for (const slot of slots.filter(({ isPausing }) => isPausing)) {
     slot.dueUs = ctx.monotonicUs();
-    rest(slot, workload, host, ctx);
+    scheduleNext(slot, workload, host, ctx);
   }
   if (workload.hasBegun) startAdded(slots, workload, host, ctx);
 }
@@ -105,14 +107,14 @@ export function resume(
   host: ThreadHost,
   ctx: ActorContext,
 ): void {
-  const needed = workload.threadsAt(workload.times);
+  const needed = workload.threadsAt(workload.loadFactor);
   const done = slots.filter(({ isDone, thread }) => isDone && thread < needed);
   workload.active += done.length;
   workload.activeAdded += done.filter(({ thread }) => thread >= workload.threads).length;
   for (const slot of done) {
     slot.isDone = false;
     slot.dueUs = ctx.monotonicUs();
-    rest(slot, workload, host, ctx);
+    scheduleNext(slot, workload, host, ctx);
   }
 }
 

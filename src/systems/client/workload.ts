@@ -30,19 +30,19 @@ const PAUSE_MIN_US = 200 * US_PER_MS;
 const ARRIVAL_GAP_MIN_US = 10 * US_PER_MS;
 
 /** The next step of a thread. */
-export type Move =
+export type ThreadStep =
   | { readonly type: 'op'; readonly op: OpSpec }
-  /** A barrier: the thread waits until all threads have reached it, and then for `meetingUs`. */
+  /** A barrier: the thread waits until all threads have reached it, and then for `barrierPauseUs`. */
   | { readonly type: 'meet' }
   | { readonly type: 'done' };
 
-export const MEET: Move = { type: 'meet' };
-export const DONE: Move = { type: 'done' };
+export const BARRIER: ThreadStep = { type: 'meet' };
+export const DONE: ThreadStep = { type: 'done' };
 /** The step of a thread that does nothing now, and checks again a little later. */
 const IDLE = { type: 'idle' } as const;
 
 /** The context that a workload gets from its client. */
-export interface WorkloadPlace {
+export interface WorkloadContext {
   /** The number of the workload's first thread among all threads of the client, so that the keys of different workloads never collide. */
   readonly firstThread: number;
   /** The number of restarts of the client so far, so that writes repeated after a restart have new values. */
@@ -56,7 +56,7 @@ export abstract class Workload {
   readonly id: string;
   readonly threads: number;
   readonly startAtUs: number;
-  readonly place: WorkloadPlace;
+  readonly context: WorkloadContext;
   issued = 0;
   acked = 0;
   failed = 0;
@@ -65,7 +65,7 @@ export abstract class Workload {
   /** The number of threads that have not finished. */
   active: number;
   /** The number of threads that wait at the barrier. */
-  meeting = 0;
+  threadsAtBarrier = 0;
   /** True once the threads may continue past the barrier. */
   released = false;
   /** True while all threads have finished and the workload waits for its final timestamp, which it then traces. */
@@ -75,20 +75,20 @@ export abstract class Workload {
   /** True if the workload continues past the end of its plan. */
   continued = false;
   /** The load factor, which multiplies the workload's rate (`setLoad`). */
-  times = 1;
+  loadFactor = 1;
   /** The number of times that the load factor has changed. */
-  changes = 0;
+  loadFactorChanges = 0;
   hasBegun = false;
   /** The number of active threads that the load factor has added. They are numbered from `threads` on. */
   activeAdded = 0;
   private readonly plan: WorkloadBase;
 
-  constructor(spec: WorkloadBase, place: WorkloadPlace) {
+  constructor(spec: WorkloadBase, place: WorkloadContext) {
     assert(spec.threads >= 1, `workload ${spec.id} needs threads`);
     this.id = spec.id;
     this.threads = spec.threads;
     this.startAtUs = spec.startAtUs;
-    this.place = place;
+    this.context = place;
     this.plan = spec;
     this.active = spec.threads;
   }
@@ -97,12 +97,12 @@ export abstract class Workload {
   abstract readonly total: number;
   abstract readonly says: WorkloadStatement;
   /** True if operations have no deadline, and are retried until they succeed. */
-  get patient(): boolean {
+  get retriesForever(): boolean {
     return false;
   }
 
   /** True if the threads start at random times, as arrivals would. False if all start at once. */
-  get spread(): boolean {
+  get staggersStart(): boolean {
     return false;
   }
 
@@ -112,22 +112,23 @@ export abstract class Workload {
   }
 
   /** The pause after all threads have reached the barrier. */
-  get meetingUs(): number {
+  get barrierPauseUs(): number {
     return 0;
   }
 
-  /** Returns the next step of `thread` (from 0), which has started `made` operations so far. */
-  abstract next(thread: number, made: number, nowUs: number, rng: () => Rng): Move;
+  /** Returns the next step of `thread` (from 0), which has started `opsStarted` operations so far. */
+  abstract next(thread: number, opsStarted: number, nowUs: number, rng: () => Rng): ThreadStep;
 
   /** Returns the next step like `next`, except that a thread that the load factor does not need is idle or done. */
-  moveOf(thread: number, made: number, nowUs: number, rng: () => Rng): Move | typeof IDLE {
+  nextStepOf(thread: number, opsStarted: number, nowUs: number, rng: () => Rng): ThreadStep | typeof IDLE {
     const isAdded = thread >= this.threads;
-    if ((isAdded || this.times === 0) && !this.mustGoOn(thread)) {
-      if (isAdded && (thread >= this.threadsAt(this.times) || this.active === this.activeAdded)) return DONE;
+    if ((isAdded || this.loadFactor === 0) && !this.mustContinue(thread)) {
+      if (isAdded && (thread >= this.threadsAt(this.loadFactor) || this.active === this.activeAdded))
+        return DONE;
       const isWaiting = isAdded ? !this.isPrepared : !this.isOver(this.plan.endAtUs ?? 0, nowUs);
       if (isWaiting) return IDLE;
     }
-    return this.next(thread, made, nowUs, rng);
+    return this.next(thread, opsStarted, nowUs, rng);
   }
 
   /**
@@ -147,9 +148,9 @@ export abstract class Workload {
 
   /** The mean pause of a thread under the current load factor. */
   protected get pauseUs(): number {
-    const { times, plannedPauseUs } = this;
-    if (times <= 1) return plannedPauseUs;
-    return Math.floor((plannedPauseUs * this.threadsAt(times)) / (this.threads * times));
+    const { loadFactor, plannedPauseUs } = this;
+    if (loadFactor <= 1) return plannedPauseUs;
+    return Math.floor((plannedPauseUs * this.threadsAt(loadFactor)) / (this.threads * loadFactor));
   }
 
   protected get plannedPauseUs(): number {
@@ -167,7 +168,7 @@ export abstract class Workload {
   }
 
   /** True if the thread is in the middle of work that a lower load factor must not interrupt. */
-  protected mustGoOn(_thread: number): boolean {
+  protected mustContinue(_thread: number): boolean {
     return false;
   }
 
@@ -190,34 +191,34 @@ export abstract class Workload {
   }
 
   /** Returns a new workload with the same spec, in its initial state. `clone` fills in the counters. */
-  protected abstract fresh(place: WorkloadPlace): Workload;
+  protected abstract fresh(place: WorkloadContext): Workload;
 
   clone(): Workload {
-    const copy = this.fresh(this.place);
+    const copy = this.fresh(this.context);
     copy.issued = this.issued;
     copy.acked = this.acked;
     copy.failed = this.failed;
     copy.unknown = this.unknown;
     copy.inFlight = this.inFlight;
     copy.active = this.active;
-    copy.meeting = this.meeting;
+    copy.threadsAtBarrier = this.threadsAtBarrier;
     copy.released = this.released;
     copy.closing = this.closing;
     copy.stopped = this.stopped;
     copy.continued = this.continued;
-    copy.times = this.times;
-    copy.changes = this.changes;
+    copy.loadFactor = this.loadFactor;
+    copy.loadFactorChanges = this.loadFactorChanges;
     copy.hasBegun = this.hasBegun;
     copy.activeAdded = this.activeAdded;
     return copy;
   }
 
   /** Returns the workload that a restarted client begins with. */
-  anew(run: number): Workload {
-    const next = this.fresh({ ...this.place, run });
+  afterRestart(run: number): Workload {
+    const next = this.fresh({ ...this.context, run });
     next.stopped = this.stopped;
     next.continued = this.continued;
-    next.times = this.times;
+    next.loadFactor = this.loadFactor;
     return next;
   }
 

@@ -21,7 +21,7 @@ interface Event {
 }
 
 /** A row as of the last message that was applied to it. */
-interface Held {
+interface StoredRow {
   readonly table: string;
   /** The row's primary key. */
   readonly id: string;
@@ -31,7 +31,7 @@ interface Held {
 }
 
 /** The effect of a schema change at `ts`: the rows of `table` move to the table `to`, or are deleted if `to` is null. */
-interface Move {
+interface TableMove {
   readonly ts: string;
   readonly table: string;
   readonly to: string | null;
@@ -48,19 +48,19 @@ interface Move {
  */
 export class ConsumerActor implements Actor {
   private offsets: readonly number[] = [];
-  private records = new Map<string, Held>();
+  private records = new Map<string, StoredRow>();
   /** By partition, the last watermark as decimal digits. A row at or below it is a duplicate. */
   private watermarks = new Map<number, string>();
   /** By partition, the row versions above the watermark that were already read, to detect duplicates. */
   private seen = new Map<number, readonly string[]>();
-  private asked = { id: 0, polls: 0 };
+  private pendingFetch = { id: 0, polls: 0 };
   private repeated = 0;
   private backwards = 0;
   /** The commit ts of the newest schema change. A change at or below it is a duplicate. */
   private ddlTs = '';
-  private moves: readonly Move[] = [];
+  private moves: readonly TableMove[] = [];
   /** The rows above the watermark of partition 0, for which an earlier schema change may still arrive. */
-  private ahead: readonly (Held & { readonly columns: readonly string[] })[] = [];
+  private rowsAboveDdlWatermark: readonly (StoredRow & { readonly columns: readonly string[] })[] = [];
   private beforeDdl = 0;
 
   constructor(
@@ -74,8 +74,8 @@ export class ConsumerActor implements Actor {
 
   receive(_from: ProcessId, message: Message, ctx: ActorContext): void {
     const answer = message as FetchResponse;
-    if (answer.kind !== 'mq.fetch-response' || answer.id !== this.asked.id) return;
-    this.asked = { id: answer.id, polls: 0 };
+    if (answer.kind !== 'mq.fetch-response' || answer.id !== this.pendingFetch.id) return;
+    this.pendingFetch = { id: answer.id, polls: 0 };
     // Kafka guarantees no order among the partitions of one response. Reading partition 0 first would hide that for schema changes.
     for (const [partition, records] of [...answer.partitions.entries()].toReversed())
       for (const record of records) this.read(record, partition);
@@ -83,13 +83,13 @@ export class ConsumerActor implements Actor {
       (records, partition) => (this.offsets[partition] ?? 0) + records.length,
     );
     // More messages may be waiting, so fetch again without a pause.
-    if (answer.partitions.some((records) => records.length > 0)) this.ask(ctx);
+    if (answer.partitions.some((records) => records.length > 0)) this.sendFetch(ctx);
   }
 
   timer(_timer: Timer, ctx: ActorContext): void {
-    const { polls } = this.asked;
-    if (polls === 0 || polls > TIMEOUT_POLLS) this.ask(ctx);
-    else this.asked = { ...this.asked, polls: polls + 1 };
+    const { polls } = this.pendingFetch;
+    if (polls === 0 || polls > TIMEOUT_POLLS) this.sendFetch(ctx);
+    else this.pendingFetch = { ...this.pendingFetch, polls: polls + 1 };
     ctx.setTimer(POLL_US, POLL);
   }
 
@@ -102,7 +102,7 @@ export class ConsumerActor implements Actor {
   }
 
   disconnected(): void {
-    this.asked = { ...this.asked, polls: 0 };
+    this.pendingFetch = { ...this.pendingFetch, polls: 0 };
   }
 
   status(): Omit<TopicConsumerRow, 'process'> {
@@ -117,12 +117,12 @@ export class ConsumerActor implements Actor {
     copy.records = new Map(this.records);
     copy.watermarks = new Map(this.watermarks);
     copy.seen = new Map(this.seen);
-    copy.asked = this.asked;
+    copy.pendingFetch = this.pendingFetch;
     copy.repeated = this.repeated;
     copy.backwards = this.backwards;
     copy.ddlTs = this.ddlTs;
     copy.moves = this.moves;
-    copy.ahead = this.ahead;
+    copy.rowsAboveDdlWatermark = this.rowsAboveDdlWatermark;
     copy.beforeDdl = this.beforeDdl;
     return copy;
   }
@@ -132,9 +132,9 @@ export class ConsumerActor implements Actor {
     return new ConsumerActor(this.broker, this.topic);
   }
 
-  private ask(ctx: ActorContext): void {
-    const id = this.asked.id + 1;
-    this.asked = { id, polls: 1 };
+  private sendFetch(ctx: ActorContext): void {
+    const id = this.pendingFetch.id + 1;
+    this.pendingFetch = { id, polls: 1 };
     const fetch: Fetch = {
       kind: 'mq.fetch',
       bytes: REQUEST_BYTES,
@@ -154,7 +154,8 @@ export class ConsumerActor implements Actor {
       this.watermarks.set(partition, ts);
       const beyond = this.seen.get(partition)?.filter((version) => isLater(version.split('@')[1] ?? '', ts));
       this.seen.set(partition, beyond ?? []);
-      if (partition === 0) this.ahead = this.ahead.filter((row) => isLater(row.ts, ts));
+      if (partition === 0)
+        this.rowsAboveDdlWatermark = this.rowsAboveDdlWatermark.filter((row) => isLater(row.ts, ts));
       return;
     }
     if (event.isDdl) this.onDdl(event, ts);
@@ -170,8 +171,8 @@ export class ConsumerActor implements Actor {
     }
     this.seen.set(partition, [...seen, version]);
     const record = { table, id, ts, deleted: event.type === 'DELETE' };
-    this.ahead = [...this.ahead, { ...record, columns: Object.keys(row) }];
-    const held = this.moves.reduce<Held | null>((each, move) => each && moved(each, move), record);
+    this.rowsAboveDdlWatermark = [...this.rowsAboveDdlWatermark, { ...record, columns: Object.keys(row) }];
+    const held = this.moves.reduce<StoredRow | null>((each, move) => each && moved(each, move), record);
     if (held === null) return;
     if (isLater(this.records.get(keyOf(held))?.ts ?? '', ts)) this.backwards++;
     this.records.set(keyOf(held), held);
@@ -185,7 +186,7 @@ export class ConsumerActor implements Actor {
     this.ddlTs = ts;
     const table = `${database}.${name}`;
     const added = / ADD COLUMN `(\w+)`/.exec(sql)?.[1] ?? '';
-    for (const row of this.ahead)
+    for (const row of this.rowsAboveDdlWatermark)
       if (row.table === table && isLater(row.ts, ts) && row.columns.includes(added)) this.beforeDdl++;
     // The message of a RENAME has the new name, and only its statement has the old one.
     const former = /^RENAME TABLE `(\w+)`\.`(\w+)`/.exec(sql)?.slice(1).join('.');
@@ -193,7 +194,7 @@ export class ConsumerActor implements Actor {
     else if (type === 'TRUNCATE' || type === 'ERASE') this.move({ ts, table, to: null });
   }
 
-  private move(move: Move): void {
+  private move(move: TableMove): void {
     this.moves = [...this.moves, move];
     for (const record of [...this.records.values()]) {
       const after = moved(record, move);
@@ -206,11 +207,11 @@ export class ConsumerActor implements Actor {
   }
 }
 
-function keyOf({ table, id }: Held): string {
+function keyOf({ table, id }: StoredRow): string {
   return `${table}/${id}`;
 }
 
-function moved(record: Held, { ts, table, to }: Move): Held | null {
+function moved(record: StoredRow, { ts, table, to }: TableMove): StoredRow | null {
   if (record.table !== table || isLater(record.ts, ts)) return record;
   return to === null ? null : { ...record, table: to };
 }

@@ -30,12 +30,12 @@ export class ObjectStoreActor implements Actor {
   /** The body of every put so far. */
   private bodies: SharedLog<string> = SharedLog.empty<string>();
   /** By path, the index of the current body in `bodies`. */
-  private places = new Map<string, number>();
+  private bodyIndexByPath = new Map<string, number>();
   /** By path of a `metadata` file, the checkpoint ts that it records. */
-  private upTo = new Map<string, Ts>();
+  private checkpointByPath = new Map<string, Ts>();
 
   start(ctx: ActorContext): void {
-    const hasObjects = this.places.size > 0;
+    const hasObjects = this.bodyIndexByPath.size > 0;
     ctx.sometimes('target.object-store-restarted', hasObjects && ctx.self === REDO_STORE);
     ctx.sometimes('stream.object-store-restarted', hasObjects && ctx.self !== REDO_STORE);
   }
@@ -83,13 +83,13 @@ export class ObjectStoreActor implements Actor {
     const { from, request } = work as Change;
     const { id, path } = request;
     if (request.kind === 's3.delete') {
-      if (this.places.delete(path) && ctx.self === REDO_STORE)
+      if (this.bodyIndexByPath.delete(path) && ctx.self === REDO_STORE)
         ctx.trace({ kind: 'storage.deleted', process: ctx.self, path });
     } else {
       const { changefeed, body, changes } = request;
-      this.places.set(path, this.bodies.length);
+      this.bodyIndexByPath.set(path, this.bodies.length);
       this.bodies.push(body);
-      if (request.upToTs !== undefined) this.upTo.set(path, request.upToTs);
+      if (request.upToTs !== undefined) this.checkpointByPath.set(path, request.upToTs);
       ctx.trace({
         ...{ kind: 'storage.put', process: ctx.self, changefeed, path, bytes: body.length },
         ...(SINK_FILE.test(path) ? { from, body } : {}),
@@ -117,11 +117,11 @@ export class ObjectStoreActor implements Actor {
 
   /** Returns the paths that begin with `prefix`, sorted. */
   paths(prefix = ''): readonly string[] {
-    return [...this.places.keys()].filter((path) => path.startsWith(prefix)).toSorted();
+    return [...this.bodyIndexByPath.keys()].filter((path) => path.startsWith(prefix)).toSorted();
   }
 
   bodyOf(path: string): string | null {
-    const place = this.places.get(path);
+    const place = this.bodyIndexByPath.get(path);
     return place === undefined ? null : must(this.bodies.at(place), 'body of an object');
   }
 
@@ -133,15 +133,15 @@ export class ObjectStoreActor implements Actor {
       if (!folder.endsWith('/meta') && !path.endsWith('/metadata'))
         folders.set(folder, (folders.get(folder) ?? 0) + 1);
     }
-    const upToTs = this.upTo.get(`${root}/metadata`) ?? TS_ZERO;
+    const upToTs = this.checkpointByPath.get(`${root}/metadata`) ?? TS_ZERO;
     return [...folders].map(([name, count]) => ({ name, count, upToTs }));
   }
 
   clone(): ObjectStoreActor {
     const copy = new ObjectStoreActor();
     copy.bodies = this.bodies.clone();
-    copy.places = new Map(this.places);
-    copy.upTo = new Map(this.upTo);
+    copy.bodyIndexByPath = new Map(this.bodyIndexByPath);
+    copy.checkpointByPath = new Map(this.checkpointByPath);
     return copy;
   }
 

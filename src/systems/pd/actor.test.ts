@@ -49,14 +49,19 @@ class Bench extends PdBench {
     this.pd.start(this.ctx);
     this.flush();
     for (const store of [1, 2, 3]) {
-      this.say(`store-${store}`, { kind: 'pd.register-store', store, process: `store-${store}`, az: 'az-1' });
+      this.deliver(`store-${store}`, {
+        kind: 'pd.register-store',
+        store,
+        process: `store-${store}`,
+        az: 'az-1',
+      });
     }
     this.flush();
     return this;
   }
 
   tso(count = 1): TsoResponse | null {
-    this.say('store-1', { kind: 'pd.tso-request', id: 5, count });
+    this.deliver('store-1', { kind: 'pd.tso-request', id: 5, count });
     const answers = this.ctx.takeSent('store-1').filter((message) => message.kind === 'pd.tso-response');
     return (answers[0] as TsoResponse | undefined) ?? null;
   }
@@ -168,7 +173,7 @@ describe('PD’s timestamps', () => {
     expect(b.ctx.takeSent('store-1')).toEqual([]);
     b.pd.timer(TICK, b.ctx);
     expect(b.ctx.takeSent('store-1')).toMatchObject([{ count: 0, error: ['tso.clock-overflow'] }]);
-    b.say('store-1', { kind: 'pd.tso-request', id: 9, count: LOGICAL_PER_TICK });
+    b.deliver('store-1', { kind: 'pd.tso-request', id: 9, count: LOGICAL_PER_TICK });
     expect(b.ctx.takeSent('store-1')).toMatchObject([{ id: 9, count: 0, error: ['tso.too-many', 262_144] }]);
   });
 });
@@ -176,7 +181,13 @@ describe('PD’s timestamps', () => {
 describe('PD’s picture of the Regions', () => {
   it('answers scans with routes and the processes of their stores', () => {
     const b = new Bench().started();
-    b.say('client-1', { kind: 'pd.scan-regions', id: 1, startKey: encodeRawKey('p'), endKey: '', limit: 10 });
+    b.deliver('client-1', {
+      kind: 'pd.scan-regions',
+      id: 1,
+      startKey: encodeRawKey('p'),
+      endKey: '',
+      limit: 10,
+    });
     const [response] = b.ctx.takeSent('client-1') as ScanRegionsResponse[];
     expect(response?.routes).toEqual([{ region: RIGHT, leaderStore: 2 }]);
     expect(response?.stores).toEqual([1, 2, 3].map((store) => ({ store, process: `store-${store}` })));
@@ -186,7 +197,7 @@ describe('PD’s picture of the Regions', () => {
     const b = new Bench().started();
     const half = encodeRawKey('c');
     const regions = [region(10, '', half, 2), region(1, half, KEY_M, 2)];
-    b.say('store-1', { kind: 'pd.report-split', regions, leaderStore: 1 });
+    b.deliver('store-1', { kind: 'pd.report-split', regions, leaderStore: 1 });
     expect(b.pd.state.regions().map((r) => r.region.id)).toEqual([10, 1, 2]);
     b.beat(LEFT, 3);
     expect(b.pd.state.regionById(1)?.region.startKey).toBe(half);
@@ -197,13 +208,13 @@ describe('PD’s picture of the Regions', () => {
 
   it('knows Regions, stores and safe points after a crash, and no leaders', () => {
     const b = new Bench().started();
-    b.say('store-1', {
+    b.deliver('store-1', {
       kind: 'pd.report-split',
       regions: [region(10, '', encodeRawKey('c'), 2), region(1, encodeRawKey('c'), KEY_M, 2)],
       leaderStore: 1,
     });
     for (const service of [GC_WORKER, 'ticdc'])
-      b.say('capture-a', { kind: 'pd.update-safe-point', id: 1, service, ts: 50, ttlUs: 10_000_000 });
+      b.deliver('capture-a', { kind: 'pd.update-safe-point', id: 1, service, ts: 50, ttlUs: 10_000_000 });
     b.flush();
     b.beat(region(2, KEY_M, '', 7), 1);
     b.crash();
@@ -213,7 +224,13 @@ describe('PD’s picture of the Regions', () => {
       [2, 1, 0],
     ]);
     expect(b.pd.state.processOf(2)).toBe('store-2');
-    b.say('capture-b', { kind: 'pd.update-safe-point', id: 2, service: 'other', ts: 40, ttlUs: 1_000_000 });
+    b.deliver('capture-b', {
+      kind: 'pd.update-safe-point',
+      id: 2,
+      service: 'other',
+      ts: 40,
+      ttlUs: 1_000_000,
+    });
     expect((b.ctx.takeSent('capture-b')[0] as UpdateSafePointResponse).refused).toBe(true);
   });
 
@@ -222,7 +239,7 @@ describe('PD’s picture of the Regions', () => {
     const seen = new Set<number>();
     let regionsGiven = 0;
     const ask = (count: number): void => {
-      b.say('store-1', { kind: 'pd.ask-split', id: 1, region: LEFT, count });
+      b.deliver('store-1', { kind: 'pd.ask-split', id: 1, region: LEFT, count });
       b.flush();
       for (const response of b.ctx.takeSent('store-1') as AskSplitResponse[]) {
         for (const { regionId, peerIds } of response.ids) {
@@ -246,7 +263,7 @@ describe('PD’s picture of the Regions', () => {
   it('refuses ids to a leader that does not know its Region’s newest epoch', () => {
     const b = new Bench().started();
     b.beat(region(1, '', KEY_M, 3), 1);
-    b.say('store-1', { kind: 'pd.ask-split', id: 1, region: LEFT, count: 1 });
+    b.deliver('store-1', { kind: 'pd.ask-split', id: 1, region: LEFT, count: 1 });
     expect(b.ctx.takeSent('store-1')).toMatchObject([{ ids: [], stale: true }]);
   });
 });
@@ -270,7 +287,7 @@ describe('PD’s operators', () => {
     const b = new Bench().started();
     b.admin(1, { type: 'split', splitKeys: [encodeRawKey('c')] });
     expect(b.steps(1)).toHaveLength(1);
-    b.say('store-1', {
+    b.deliver('store-1', {
       kind: 'pd.report-split',
       regions: [region(10, '', encodeRawKey('c'), 2), region(1, encodeRawKey('c'), KEY_M, 2)],
       leaderStore: 1,
@@ -362,7 +379,7 @@ describe('PD’s operators', () => {
     b.admin(1, { type: 'transfer-leader', toStore: 3 });
     b.run(PD_TIMES.operatorTimeoutUs);
     b.admin(1, { type: 'transfer-leader', toStore: 3 });
-    b.say('store-1', {
+    b.deliver('store-1', {
       kind: 'pd.operator-step-failed',
       operator: 2,
       region: 1,
@@ -392,7 +409,7 @@ describe('PD’s service safe points', () => {
   it('refuse what is below the smallest live one, and forget expired ones', () => {
     const b = new Bench().started();
     const update = (service: string, ts: number, ttlUs: number): UpdateSafePointResponse => {
-      b.say('capture-a', { kind: 'pd.update-safe-point', id: 1, service, ts, ttlUs });
+      b.deliver('capture-a', { kind: 'pd.update-safe-point', id: 1, service, ts, ttlUs });
       return b.ctx.takeSent('capture-a')[0] as UpdateSafePointResponse;
     };
     expect(update('ticdc', 500, 10_000_000)).toMatchObject({ min: TS_ZERO, refused: false });

@@ -70,8 +70,8 @@ const balanceLeader: BalanceScheduler = (info, pick) => {
 const balanceRegion: BalanceScheduler = (info, pick) => {
   const { peers, movingMib } = info.load();
   const tolerance = sizeTolerance(info, Math.max(0, ...peers.values()));
-  const under = (store: StoreId): number => movingMib.get(store) ?? 0;
-  const margin = (store: StoreId): number => MOVING_WEIGHT * Math.abs(under(store)) + tolerance;
+  const inFlightMib = (store: StoreId): number => movingMib.get(store) ?? 0;
+  const margin = (store: StoreId): number => MOVING_WEIGHT * Math.abs(inFlightMib(store)) + tolerance;
   const scores = new Map(info.stores.map(({ store }) => [store, info.score(store)]));
   const sources = ranked(info, scores, ({ state }) => state === 'up').reverse();
   const targets = ranked(
@@ -103,7 +103,7 @@ const balanceRegion: BalanceScheduler = (info, pick) => {
   const [from] = sources;
   const [to] = targets;
   if (from === undefined || to === undefined || from === to) return ['rest.one-store'];
-  if (info.score(from, under(from) - tolerance) > info.score(to, under(to) + tolerance))
+  if (info.score(from, inFlightMib(from) - tolerance) > info.score(to, inFlightMib(to) + tolerance))
     return ['rest.nothing-to-move', from];
   const roundedScore = (store: StoreId): number => Math.round(scores.get(store) ?? 0);
   return info.isWeighted

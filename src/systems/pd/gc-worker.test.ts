@@ -21,7 +21,7 @@ class Bench extends PdBench {
 
   private call(from: string, message: Omit<Message, 'bytes'> & Record<string, unknown>): Message {
     this.ctx.takeSent();
-    this.say(from, message);
+    this.deliver(from, message);
     this.flush();
     const [answer] = this.ctx.takeSent(from);
     if (answer === undefined) throw new Error('no answer');

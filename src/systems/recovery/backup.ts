@@ -42,7 +42,7 @@ export class Backup extends Br<BackupOptions, BackupState> {
   }
 
   protected begin(context: CaptureContext): void {
-    this.askStore({ kind: 's3.list', prefix: this.options.folder }, context);
+    this.sendToObjectStore({ kind: 's3.list', prefix: this.options.folder }, context);
   }
 
   protected work(reply: Reply, context: CaptureContext): void {
@@ -56,7 +56,7 @@ export class Backup extends Br<BackupOptions, BackupState> {
         );
         this.update({ step: 'copy', meta: { ...meta, backupTs } });
         // Hold GC at backup ts − 1, which is the safe point that a changefeed starting at the backup ts asks for.
-        this.hold((backupTs - 1) as Ts, gcTtlUs, context);
+        this.setServiceSafePoint((backupTs - 1) as Ts, gcTtlUs, context);
         return;
       }
       case 'hold':
@@ -64,7 +64,7 @@ export class Backup extends Br<BackupOptions, BackupState> {
         this.put(LOCK_FILE, process, [], context);
         return;
       case 'call':
-        this.onScanned(reply.answer as RawScanResponse, this.behind(reply.bounds), context);
+        this.onScanned(reply.answer as RawScanResponse, this.nextKeyAfter(reply.bounds), context);
         return;
       case 'sleep': {
         const file = `${meta.files.length + 1}_default.sst`;
@@ -121,7 +121,7 @@ export class Backup extends Br<BackupOptions, BackupState> {
   }
 
   private put(file: string, body: string, changes: readonly BackupRow[], context: CaptureContext): void {
-    this.askStore(
+    this.sendToObjectStore(
       { kind: 's3.put', changefeed: '', path: this.options.folder + file, body, changes },
       context,
     );

@@ -65,7 +65,7 @@ export abstract class Br<Options extends BrOptions, State extends BrState> exten
     }
     const clusterSum = checksumOf((reply.answer as RawScanResponse).rows, before);
     this.state = { ...this.state, clusterSum };
-    const next = this.behind(reply.bounds);
+    const next = this.nextKeyAfter(reply.bounds);
     if (next !== null) this.scan(next, context);
     else if (clusterSum === sum) this.end(this.summary(), context);
     else this.giveUp('failed', ['tool.checksum', sum, clusterSum], context);
@@ -93,7 +93,7 @@ export abstract class Br<Options extends BrOptions, State extends BrState> exten
   }
 
   /** Returns the key at which the tool's range continues after a Region, or null at the end of the range. */
-  protected behind({ endKey }: KeyRange): string | null {
+  protected nextKeyAfter({ endKey }: KeyRange): string | null {
     return endKey === '' || endKey >= this.state.meta.endKey ? null : endKey;
   }
 

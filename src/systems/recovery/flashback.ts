@@ -49,7 +49,7 @@ export class Flashback extends Rewind<FlashbackOptions, FlashbackState> {
   /** The flashback job that has begun and not finished, or null. */
   get job(): RewindState | null {
     const { step, pair } = this.state;
-    return step === 'work' && !this.over ? { ...REWIND_START, step, pair } : null;
+    return step === 'work' && !this.hasExited ? { ...REWIND_START, step, pair } : null;
   }
 
   protected fresh(): Flashback {
@@ -69,7 +69,7 @@ export class Flashback extends Rewind<FlashbackOptions, FlashbackState> {
    * Returns an error if a DDL job has the syncpoint's commit ts. TiDB refuses a ts at which a job was running, and the owner executes a job
    * while it writes a syncpoint of the same commit ts. Later schema changes are no obstacle: they are reverted with the rows.
    */
-  protected whyNot(
+  protected ddlConflict(
     { primaryTs, secondaryTs }: SyncpointPair,
     jobs: readonly CommittedDdlJob[],
   ): RecoveryToolError | null {
@@ -95,7 +95,7 @@ export class Flashback extends Rewind<FlashbackOptions, FlashbackState> {
     this.update(prepared === 0 ? { startTs: ts } : { commitTs: ts });
     context.ctx.sometimes('recovery.flashback-prepared', prepared > 0);
     if (prepared > 0) this.enter('rewrite', prepared, context);
-    this.ask('', context);
+    this.sendToRegion('', context);
   }
 
   private onRegion({ outcome }: KvFlashbackResponse, { endKey }: KeyRange, context: CaptureContext): void {
@@ -104,13 +104,13 @@ export class Flashback extends Rewind<FlashbackOptions, FlashbackState> {
     context.ctx.sometimes('recovery.flashback-starts-over', outcome === 'FlashbackNotPrepared');
     // A Region is not prepared if it has split since the prepare, or if its last response was lost.
     if (outcome === 'FlashbackNotPrepared') this.startOver(context);
-    else if (outcome === 'more') this.ask(key, context);
-    else if (endKey !== '') this.ask(endKey, context);
+    else if (outcome === 'more') this.sendToRegion(key, context);
+    else if (endKey !== '') this.sendToRegion(endKey, context);
     else if (commitTs === null) this.transact([], [], context);
     else this.done(context);
   }
 
-  private ask(key: string, context: CaptureContext): void {
+  private sendToRegion(key: string, context: CaptureContext): void {
     const { pair, startTs, commitTs } = this.state;
     const body: Unrouted<KvPrepareFlashback | KvFlashback> =
       commitTs === null

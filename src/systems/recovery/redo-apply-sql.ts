@@ -63,7 +63,7 @@ export class SqlRedoApply extends RedoApply<SqlOptions> {
     this.statement.begin(context);
   }
 
-  protected override take(from: ProcessId, message: Message, context: CaptureContext): boolean {
+  protected override handleMessage(from: ProcessId, message: Message, context: CaptureContext): boolean {
     if (this.statement?.receive(from, message, context) === true) {
       if (this.statement.stage !== 'done') return true;
       this.statement = null;
@@ -71,7 +71,7 @@ export class SqlRedoApply extends RedoApply<SqlOptions> {
       return true;
     }
     if (this.request.proceeds(from, message, context)) return true;
-    if (!this.request.takes(from, message)) return super.take(from, message, context);
+    if (!this.request.takes(from, message)) return super.handleMessage(from, message, context);
     const { error } = message as ExecuteTxnResponse;
     if (error === null) this.writeNext(context);
     else this.fail(['sink.error', error], context);

@@ -79,7 +79,7 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
 
   protected begin(context: CaptureContext): void {
     this.update({ metaFiles: null });
-    this.askStore({ kind: 's3.list', prefix: this.options.folder }, context);
+    this.sendToObjectStore({ kind: 's3.list', prefix: this.options.folder }, context);
   }
 
   protected get changefeed(): ChangefeedId {
@@ -139,7 +139,7 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
     const { metaFiles, logFiles, rows, jobs, meta } = this.state;
     const path = metaFiles?.[0] ?? logFiles[0];
     if (path !== undefined) {
-      this.askStore({ kind: 's3.get', path }, context);
+      this.sendToObjectStore({ kind: 's3.get', path }, context);
       return;
     }
     // Each owner logs the jobs that it finds pending, so a job may be in the log twice.

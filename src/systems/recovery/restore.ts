@@ -20,7 +20,7 @@ interface RestoreState extends BrState {
   readonly sent: number;
 }
 
-const EVERYWHERE: KeyRange = { startKey: '', endKey: '' };
+const FULL_RANGE: KeyRange = { startKey: '', endKey: '' };
 
 /**
  * `tikv-br restore raw`: backupmeta ──▶ each file ──▶ its rows, Region by Region.
@@ -37,7 +37,7 @@ export class Restore extends Br<BrOptions, RestoreState> {
   }
 
   protected begin(context: CaptureContext): void {
-    this.askStore({ kind: 's3.get', path: this.options.folder + BACKUP_META }, context);
+    this.sendToObjectStore({ kind: 's3.get', path: this.options.folder + BACKUP_META }, context);
   }
 
   protected work(reply: Reply, context: CaptureContext): void {
@@ -52,7 +52,7 @@ export class Restore extends Br<BrOptions, RestoreState> {
     } else if (reply.to === 'call' && reply.answer === null) this.write(reply.bounds, context);
     else {
       this.update({ rows: rows.slice(sent), sent: 0 });
-      if (rows.length > sent) this.write(EVERYWHERE, context);
+      if (rows.length > sent) this.write(FULL_RANGE, context);
       else this.readNext(context);
     }
   }
@@ -90,7 +90,7 @@ export class Restore extends Br<BrOptions, RestoreState> {
     const file = this.state.meta.files[read];
     this.update({ read: read + 1 });
     if (file === undefined) this.finish(context);
-    else this.askStore({ kind: 's3.get', path: this.options.folder + file }, context);
+    else this.sendToObjectStore({ kind: 's3.get', path: this.options.folder + file }, context);
   }
 
   private onFile(all: readonly BackupRow[], context: CaptureContext): void {

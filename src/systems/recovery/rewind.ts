@@ -41,7 +41,7 @@ export const REWIND_START: RewindState = {
 };
 
 /** The TTL of the tool's service safe point. It outlasts the tool, so that a second run finds the same versions. */
-const HOLD_US = 600 * US_PER_S;
+const SAFE_POINT_TTL_US = 600 * US_PER_S;
 
 /**
  * The base class of undo and flashback. Only the last step writes anything (P is a syncpoint's primary ts, and S its secondary ts):
@@ -66,7 +66,10 @@ export abstract class Rewind<Options extends RewindOptions, State extends Rewind
   protected abstract work(reply: Reply, context: CaptureContext): void;
 
   /** Returns the reason why `jobs` prevent a return to the syncpoint `pair`, or null if they do not. */
-  protected abstract whyNot(pair: SyncpointPair, jobs: readonly CommittedDdlJob[]): RecoveryToolError | null;
+  protected abstract ddlConflict(
+    pair: SyncpointPair,
+    jobs: readonly CommittedDdlJob[],
+  ): RecoveryToolError | null;
 
   protected begin(context: CaptureContext): void {
     this.transact([indexKey(this.options.changefeed)], [], context);
@@ -119,14 +122,14 @@ export abstract class Rewind<Options extends RewindOptions, State extends Rewind
     const newest = pairs.at(-1)?.secondaryTs;
     const tso = this.tso ?? newest ?? TS_ZERO;
     const pair = pairs.find(({ secondaryTs }) => secondaryTs === tso);
-    const reason = pair === undefined ? null : this.whyNot(pair, jobs);
+    const reason = pair === undefined ? null : this.ddlConflict(pair, jobs);
     if (tso > startTs) this.giveUp('refused', ['tool.future'], context);
     else if (newest === undefined) this.giveUp('refused', ['tool.no-syncpoint'], context);
     else if (pair === undefined) this.giveUp('refused', ['tool.not-a-syncpoint', tso, newest], context);
     else if (reason !== null) this.giveUp('refused', reason, context);
     else {
       this.state = { ...this.state, step: 'hold', pair, startTs, jobs };
-      this.hold(tso, HOLD_US, context);
+      this.setServiceSafePoint(tso, SAFE_POINT_TTL_US, context);
     }
   }
 }

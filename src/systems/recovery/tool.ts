@@ -19,7 +19,7 @@ import { TxnWriterHost } from '../ticdc/sinks/tikv/txn-writer.ts';
 import type { Answer, Call } from '../tikv-client/call.ts';
 import type { ClientTimer } from '../tikv-client/client.ts';
 import { TikvClient } from '../tikv-client/client.ts';
-import type { Ending, TxnPlan, TxnWrite } from '../tikv-client/txn/host.ts';
+import type { TxnOutcome, TxnPlan, TxnWrite } from '../tikv-client/txn/host.ts';
 import { workOf } from '../tikv-client/txn/send.ts';
 import { transaction } from '../tikv-client/txn/transaction.ts';
 
@@ -60,13 +60,13 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
   tikv: TikvClient;
   batch = new Batch(0);
   /** True if the tool has exited, successfully or not. */
-  over = false;
+  hasExited = false;
   private starts = 0;
   private ids = IdSource.forIncarnation(0);
   private router = new Map<number, string>();
   private store = storeRequest(STORE_TRIES);
   private txn: { readonly reads: readonly string[]; readonly writes: readonly TxnWrite[] } | null = null;
-  private holding: { readonly request: UpdateSafePoint; readonly tries: number } | null = null;
+  private pendingSafePoint: { readonly request: UpdateSafePoint; readonly tries: number } | null = null;
 
   /** `state` is the tool's progress. It is replaced, never mutated. */
   constructor(
@@ -99,12 +99,12 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
   }
 
   receive(from: ProcessId, message: Message, ctx: ActorContext): void {
-    if (!this.over) this.take(from, message, this.context(ctx));
+    if (!this.hasExited) this.handleMessage(from, message, this.context(ctx));
   }
 
   timer(timer: Timer, ctx: ActorContext): void {
     const due = timer as CaptureTimer;
-    if (!this.over && due.incarnation === this.starts) this.onTimer(due, this.context(ctx));
+    if (!this.hasExited && due.incarnation === this.starts) this.onTimer(due, this.context(ctx));
   }
 
   written(): void {}
@@ -142,7 +142,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
     return (this.txn ?? NO_TXN).writes;
   }
 
-  onEnded(how: Ending, _host: TxnWriterHost, context: CaptureContext): void {
+  onEnded(how: TxnOutcome, _host: TxnWriterHost, context: CaptureContext): void {
     const { startTs, values, mutations } = workOf(this.batch);
     this.tikv.forget(this.batch);
     context.ctx.sometimes('recovery.batch-written', how === 'acked' && mutations.length > 0);
@@ -167,7 +167,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
     this.tikv.call(this.batch, spec, this.host(context), context.ctx);
   }
 
-  protected askStore(request: Unsent<ObjectRequest>, context: CaptureContext): void {
+  protected sendToObjectStore(request: Unsent<ObjectRequest>, context: CaptureContext): void {
     const bytes = REQUEST_BYTES + ('body' in request ? request.body.length : 0);
     this.store.send({ ...request, bytes, id: requestNumber(context) }, context);
   }
@@ -176,13 +176,13 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
    * Sets a service safe point, so that GC keeps every version that a read at `ts` or later needs. If GC has passed `ts`, the tool refuses
    * to run.
    */
-  protected hold(ts: Ts, ttlUs: number, context: CaptureContext): void {
+  protected setServiceSafePoint(ts: Ts, ttlUs: number, context: CaptureContext): void {
     const { process: service } = this.options;
-    this.holding = {
+    this.pendingSafePoint = {
       request: { kind: 'pd.update-safe-point', bytes: 48, service, ts, ttlUs, id: context.ids.next() },
       tries: 0,
     };
-    this.askPd(context);
+    this.sendSafePointRequest(context);
   }
 
   protected sleep(us: number, context: CaptureContext): void {
@@ -206,16 +206,16 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
   protected end(event: RecoveryEvent, { ctx }: CaptureContext): void {
     ctx.sometimes('recovery.ended', event.kind === 'recovery.ended');
     ctx.sometimes('recovery.backup-restored', event.kind === 'backup.restored');
-    this.over = true;
+    this.hasExited = true;
     ctx.trace(event);
   }
 
   /* ---- for subclasses with their own components --------------------------------------------------- */
 
   /** Handles a message. Returns false if it is not a response to one of this class's requests. */
-  protected take(from: ProcessId, message: Message, context: CaptureContext): boolean {
+  protected handleMessage(from: ProcessId, message: Message, context: CaptureContext): boolean {
     if (message.kind === 'pd.update-safe-point-response')
-      this.onHeld(message as UpdateSafePointResponse, context);
+      this.onSafePointResponse(message as UpdateSafePointResponse, context);
     else if (this.store.takes(from, message))
       this.onReply({ ...(message as ObjectResponse), to: 'store' }, context);
     else return this.tikv.receive(from, message, this.host(context), context.ctx);
@@ -235,7 +235,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
     const [, error] = this.store.failure;
     if (!this.store.tick(context))
       this.giveUp('failed', error === undefined ? ['tool.no-store'] : ['tool.store-error', error], context);
-    this.askPd(context);
+    this.sendSafePointRequest(context);
     this.tikv.sweep(this.host(context), context.ctx);
     setTimer(context, context.env.config.ticdc.sinkTickUs, 'ticdc.sink-tick');
   }
@@ -244,13 +244,13 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
     copy.state = this.state;
     copy.tikv = this.tikv.clone();
     copy.batch = this.batch.clone();
-    copy.over = this.over;
+    copy.hasExited = this.hasExited;
     copy.starts = this.starts;
     copy.ids = this.ids.clone();
     copy.router = new Map(this.router);
     copy.store = this.store.clone();
     copy.txn = this.txn;
-    copy.holding = this.holding;
+    copy.pendingSafePoint = this.pendingSafePoint;
     return copy;
   }
 
@@ -266,18 +266,18 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
   }
 
   /** Sends the pending safe point request to the next PD member. Each tick tries another, until the leader responds. */
-  private askPd({ ctx }: CaptureContext): void {
-    if (this.holding === null) return;
-    const { request, tries } = this.holding;
+  private sendSafePointRequest({ ctx }: CaptureContext): void {
+    if (this.pendingSafePoint === null) return;
+    const { request, tries } = this.pendingSafePoint;
     const { pd } = this.options;
     ctx.send(pd[tries % pd.length] ?? '', request);
-    this.holding = { request, tries: tries + 1 };
+    this.pendingSafePoint = { request, tries: tries + 1 };
   }
 
-  private onHeld({ id, refused, min }: UpdateSafePointResponse, context: CaptureContext): void {
-    const request = this.holding?.request;
+  private onSafePointResponse({ id, refused, min }: UpdateSafePointResponse, context: CaptureContext): void {
+    const request = this.pendingSafePoint?.request;
     if (request?.id !== id) return;
-    this.holding = null;
+    this.pendingSafePoint = null;
     if (refused) this.giveUp('refused', ['tool.collected', request.ts, min], context);
     else this.onReply({ to: 'hold' }, context);
   }
@@ -302,7 +302,7 @@ class CallHost extends TxnWriterHost {
     this.tool.onReply({ to: 'call', answer, bounds }, this.context);
   }
 
-  override onScattered(_call: Call, bounds: KeyRange): void {
+  override onSpansRegions(_call: Call, bounds: KeyRange): void {
     this.tool.onReply({ to: 'call', answer: null, bounds }, this.context);
   }
 

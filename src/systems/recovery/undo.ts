@@ -52,7 +52,7 @@ interface UndoState extends RewindState {
 export class Undo extends Rewind<UndoOptions, UndoState> {
   private kvClient: KvClient | null = null;
   private sorter = new Sorter();
-  private intake = new StreamFlowControl();
+  private flowControl = new StreamFlowControl();
   private resolver = new LockResolver();
 
   constructor(options: UndoOptions) {
@@ -98,7 +98,7 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
 
   override disconnected(peer: ProcessId, ctx: ActorContext): void {
     const context = this.context(ctx);
-    this.intake.reset(peer);
+    this.flowControl.reset(peer);
     this.kvClient?.onDisconnected(peer, context);
     this.resolver.disconnected(peer, this.subscriptions, context);
     super.disconnected(peer, ctx);
@@ -108,7 +108,7 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
     const copy = this.copyInto(this.fresh());
     copy.kvClient = this.kvClient?.clone() ?? null;
     copy.sorter = this.sorter.clone();
-    copy.intake = this.intake.clone();
+    copy.flowControl = this.flowControl.clone();
     copy.resolver = this.resolver.clone();
     return copy;
   }
@@ -121,7 +121,10 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
    * Returns an error if a schema change follows the syncpoint, since the proposal has no inverse for it. A change with the syncpoint's own
    * commit ts counts too, because it may have been executed later.
    */
-  protected whyNot({ primaryTs }: SyncpointPair, jobs: readonly CommittedDdlJob[]): RecoveryToolError | null {
+  protected ddlConflict(
+    { primaryTs }: SyncpointPair,
+    jobs: readonly CommittedDdlJob[],
+  ): RecoveryToolError | null {
     const job = jobs.find(({ ts }) => ts >= primaryTs);
     return job === undefined ? null : ['tool.no-inverse', ...ddlVerbAndTable(job), job.ts, primaryTs];
   }
@@ -139,15 +142,15 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
     this.resolver.start(context);
   }
 
-  protected override take(from: ProcessId, message: Message, context: CaptureContext): boolean {
+  protected override handleMessage(from: ProcessId, message: Message, context: CaptureContext): boolean {
     const known = message as CdcEventBatch | CdcResolved | ScanRegionsResponse;
     if (known.kind !== 'cdc.events' && known.kind !== 'cdc.resolved')
       return (
-        super.take(from, message, context) ||
+        super.handleMessage(from, message, context) ||
         this.resolver.receive(from, message, this.subscriptions, context) ||
         (known.kind === 'pd.scan-regions-response' && this.kvClient?.onScanRegions(known, context) === true)
       );
-    this.intake.take(from, known.bytes, known.stream, context);
+    this.flowControl.take(from, known.bytes, known.stream, context);
     if (known.kind === 'cdc.events') this.kvClient?.onEvents(known, this.sorter, context);
     else for (const request of known.requestIds) this.kvClient?.onResolved(request, known.ts, context);
     this.maybeInvert(context);

@@ -121,7 +121,12 @@ export class SqlServerActor implements Actor {
         return this.queue({ from, request, leftUs: null }, ctx);
       }
       case 'sql.show-ddl-jobs':
-        return answer(from, request, { building: request.tables.some((table) => this.builds(table)) }, ctx);
+        return answer(
+          from,
+          request,
+          { building: request.tables.some((table) => this.isBuildingIndex(table)) },
+          ctx,
+        );
       default:
         return unreachable(request);
     }
@@ -174,7 +179,7 @@ export class SqlServerActor implements Actor {
     const missing = tables.filter(({ name }) => !this.tables.has(name));
     if (missing.length === 0) return;
     this.tables = new Map([...this.tables, ...missing.map((each) => [each.name, emptyTable(each)] as const)]);
-    for (const statement of createSchemaStatements(missing)) this.keep([statement], { isDdl: true });
+    for (const statement of createSchemaStatements(missing)) this.appendToLog([statement], { isDdl: true });
   }
 
   /** Every transaction that took effect, in order. */
@@ -317,7 +322,7 @@ export class SqlServerActor implements Actor {
     if (!after.ok) return after.error;
     this.tables = after.value;
     const texts = statements.map(({ text }) => text);
-    if (texts.length > 0) this.keep(texts);
+    if (texts.length > 0) this.appendToLog(texts);
     for (const row of unlocked) this.versions.set(row, this.committed.length);
     ctx.trace({
       ...{ kind: 'sql.committed', process: ctx.self, changefeed, statements: statements.length },
@@ -332,14 +337,14 @@ export class SqlServerActor implements Actor {
     return this.jobs.find((job) => tableOf(job) === table);
   }
 
-  private builds(table: string): boolean {
+  private isBuildingIndex(table: string): boolean {
     return this.jobs.some((job) => tableOf(job) === table && job.request.job.op === 'addIndex');
   }
 
   private queue(job: Job, ctx: ActorContext): void {
     const table = tableOf(job);
     const { changefeed, job: change } = job.request;
-    if (this.builds(table))
+    if (this.isBuildingIndex(table))
       ctx.trace({ kind: 'ddl.queued', ...changefeedDdlFields(changefeed, change), process: ctx.self });
     this.jobs = [...this.jobs, job];
     if (this.firstOf(table) === job) this.work(table, ctx);
@@ -368,14 +373,14 @@ export class SqlServerActor implements Actor {
     const error = after.ok ? null : after.error;
     if (after.ok) {
       this.tables = after.value;
-      this.keep([ddlStatement(job)], { isDdl: true });
+      this.appendToLog([ddlStatement(job)], { isDdl: true });
     }
     if (error === null || isIgnorable(error))
       ctx.trace({ kind: 'ddl.applied', ...changefeedDdlFields(changefeed, job), process: ctx.self, error });
     return error;
   }
 
-  private keep(statements: readonly string[], kind: Pick<CommittedTxn, 'isDdl'> = {}): void {
+  private appendToLog(statements: readonly string[], kind: Pick<CommittedTxn, 'isDdl'> = {}): void {
     const before = this.committed.at(this.committed.length - 1)?.digest ?? 0;
     this.committed.push({ statements, ...kind, digest: hash32(statements.join(';'), before) });
   }

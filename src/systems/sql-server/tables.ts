@@ -44,9 +44,9 @@ export function afterStatements(
     if (does !== 'delete' && places.filter((place) => place >= 0).length < given.length)
       return fail('1054 (unknown column)');
     for (const { id, cells } of rows) {
-      const held = table.rows.get(id);
-      if (does === 'insert' && held !== undefined) return fail('ErrMySQLDuplicateEntry');
-      const others = does === 'update' ? held : table.columns.map(defaultOf);
+      const existing = table.rows.get(id);
+      if (does === 'insert' && existing !== undefined) return fail('ErrMySQLDuplicateEntry');
+      const others = does === 'update' ? existing : table.columns.map(defaultOf);
       if (does === 'delete') table.rows.delete(id);
       // An UPDATE of a missing row changes nothing.
       else if (others !== undefined)

@@ -38,7 +38,7 @@ export class Operators {
   }
 
   /** Returns how many leading changes together match at most `pairs` rows on the other side of a join. The first is always included. */
-  fitting(input: number, changes: readonly Change[], pairs: number): number {
+  countWithinJoinLimit(input: number, changes: readonly Change[], pairs: number): number {
     const column = this.plan.on?.[input];
     if (column === undefined) return changes.length;
     const other = this.table(input === 0 ? 'right' : 'left');

@@ -25,22 +25,22 @@ function belongTogether(earlier: StoredView, view: StoredView, scope: CommitScop
 /**
  * True if an epoch is the same consistent cut in both views. Otherwise the reader takes whatever is committed, and nothing waits for it.
  */
-export function isTied(upstream: StoredView, reader: StoredView, { params }: Version): boolean {
+export function sharesEpochs(upstream: StoredView, reader: StoredView, { params }: Version): boolean {
   if (reader.lost.includes(upstream.name)) return false;
   return params.scope === 'global' || databaseOfView(upstream.name) === databaseOfView(reader.name);
 }
 
-export function tiedUpstreams(view: StoredView, version: Version): StoredView[] {
-  return upstreamsOf(view, version).filter((upstream) => isTied(upstream, view, version));
+export function upstreamsSharingEpochs(view: StoredView, version: Version): StoredView[] {
+  return upstreamsOf(view, version).filter((upstream) => sharesEpochs(upstream, view, version));
 }
 
 /** Returns the upstream views that send their changes to `view` through a channel, once it has joined its graph. */
 export function channelUpstreams(view: StoredView, version: Version): StoredView[] {
-  return version.params.scope === 'view' ? [] : tiedUpstreams(view, version);
+  return version.params.scope === 'view' ? [] : upstreamsSharingEpochs(view, version);
 }
 
 /** Returns the groups of views that restart when the actors of the `failed` views are lost. */
-export function whoRestarts(failed: readonly ViewName[], { views, params }: Version): StoredView[][] {
+export function groupsToRestart(failed: readonly ViewName[], { views, params }: Version): StoredView[][] {
   const groups = groupsOf(views, params.isolation ? params.scope : 'global');
   return groups.filter((group) => group.some(({ name }) => failed.includes(name)));
 }

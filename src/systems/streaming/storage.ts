@@ -65,13 +65,13 @@ export class StorageClient {
     return this.requests.size > 0;
   }
 
-  awaits(path: string): boolean {
+  hasRequestFor(path: string): boolean {
     return [...this.requests.values()].some(({ request }) => 'path' in request && request.path === path);
   }
 
   put(path: string, object: StateObject, ctx: ActorContext): void {
     const body = JSON.stringify(object);
-    this.ask(
+    this.scheduleRequest(
       {
         kind: 's3.put',
         bytes: REQUEST_BYTES + body.length,
@@ -89,8 +89,8 @@ export class StorageClient {
   fetch(paths: readonly string[], ctx: ActorContext): boolean {
     const missing = paths.filter((path) => !this.bodies.has(path));
     for (const path of missing)
-      if (!this.awaits(path))
-        this.ask({ kind: 's3.get', bytes: REQUEST_BYTES, id: requestId(ctx), path }, ctx);
+      if (!this.hasRequestFor(path))
+        this.scheduleRequest({ kind: 's3.get', bytes: REQUEST_BYTES, id: requestId(ctx), path }, ctx);
     return missing.length === 0;
   }
 
@@ -135,11 +135,16 @@ export class StorageClient {
     }
     this.requests.delete(request.id);
     const waitUs = Math.min(BACKOFF_MAX_US, BACKOFF_US << Math.min(failures, 4));
-    this.ask({ ...request, id: requestId(ctx) }, ctx, failures + 1, waitUs);
+    this.scheduleRequest({ ...request, id: requestId(ctx) }, ctx, failures + 1, waitUs);
   }
 
   /** Schedules a request. The service time passes before it is sent, so that requests overlap as they do in a real object store. */
-  private ask(request: ObjectRequest, ctx: ActorContext, failures = 0, waitUs = this.spec.storeUs): void {
+  private scheduleRequest(
+    request: ObjectRequest,
+    ctx: ActorContext,
+    failures = 0,
+    waitUs = this.spec.storeUs,
+  ): void {
     this.requests.set(request.id, { request, failures, sent: false });
     const timer: StorageTimer = { kind: 'stream.storage', id: request.id };
     ctx.setTimer(waitUs, timer);

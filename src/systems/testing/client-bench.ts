@@ -63,13 +63,13 @@ export class Bench {
 
   /** Removes and returns the requests that were sent to a store. */
   requestsTo(store: number): (RawWrite | RawGet)[] {
-    this.note();
+    this.recordCalls();
     return this.ctx.takeSent(`store-${store}`) as (RawWrite | RawGet)[];
   }
 
   /** Removes and returns the oldest request to any store, with that store's id. Returns null if there is none. */
   sent(): { store: number; request: RawWrite | RawGet } | null {
-    this.note();
+    this.recordCalls();
     const index = this.ctx.sent.findIndex((entry) => entry.to !== 'pd-1');
     const [entry] = index < 0 ? [] : this.ctx.sent.splice(index, 1);
     if (entry === undefined) return null;
@@ -78,7 +78,7 @@ export class Bench {
 
   /** Returns the call id of an operation's newest attempt. */
   private callOf(request: number): number {
-    this.note();
+    this.recordCalls();
     return this.newest.get(request) ?? -1;
   }
 
@@ -91,7 +91,7 @@ export class Bench {
   }
 
   /** Answers health probes, and records the newest call id of each operation. Call ids increase with each attempt. */
-  private note(): void {
+  private recordCalls(): void {
     this.answerProbes();
     for (const { message } of this.ctx.sent) {
       const { request, call } = message as Partial<RawWrite>;

@@ -58,14 +58,14 @@ const THINK_US = 7_000;
  * An etcd client that sends one request at a time: conditional writes of unique values, reads, and keep-alives for a lease. It also watches
  * all keys, and resumes the watch without a gap when it changes members.
  */
-export class EtcdUser implements Actor {
+export class EtcdTestClient implements Actor {
   readonly answered: AnsweredRequest[] = [];
   readonly seen: EtcdEvent[] = [];
   /** The number of times that a member reported a failure, or the connection to it was lost. */
   lost = 0;
   /** The longest wait for a response or a failure. */
   longestWaitUs = 0;
-  asks = true;
+  isSending = true;
   private readonly members: EtcdMembers;
   private readonly rng: Rng;
   private readonly known = new Map<string, number>();
@@ -120,7 +120,7 @@ export class EtcdUser implements Actor {
       return;
     }
     ctx.setTimer(THINK_US, { kind: 'user.next' });
-    if (this.open === null && this.asks) this.ask(this.next(), ctx);
+    if (this.open === null && this.isSending) this.ask(this.next(), ctx);
   }
 
   disconnected(peer: ProcessId, ctx: ActorContext): void {
@@ -191,7 +191,7 @@ export class EtcdUser implements Actor {
 
 export interface EtcdGroup {
   readonly world: World;
-  readonly users: readonly EtcdUser[];
+  readonly users: readonly EtcdTestClient[];
   run(us: number): void;
   memberOf(process: ProcessId): EtcdMember;
 }
@@ -211,7 +211,7 @@ export function etcdGroup(seed: number, members: readonly ProcessId[] = MEMBERS)
       clockOffsetUs: 0,
     });
   });
-  const users = members.map((_, i) => new EtcdUser(`user-${i + 1}`, i, () => world.now, seed));
+  const users = members.map((_, i) => new EtcdTestClient(`user-${i + 1}`, i, () => world.now, seed));
   users.forEach((actor, i) => {
     const id = `user-${i + 1}`;
     world.addProcess({ id, kind: 'client', cluster: 'upstream', zone: 'az-0', actor, clockOffsetUs: 0 });

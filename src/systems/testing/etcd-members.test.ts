@@ -127,7 +127,7 @@ describe('three members of etcd', () => {
     const answered = users.map((user) => user.answered.length);
     group.run(1_000_000);
     users.forEach((user, i) => expect(user.answered.length).toBeGreaterThan((answered[i] ?? 0) + 20));
-    for (const user of users) user.asks = false;
+    for (const user of users) user.isSending = false;
     group.run(3_000_000);
     expect(judge(group).revision).toBeGreaterThan(100);
   });
@@ -150,7 +150,7 @@ describe('three members of etcd', () => {
         expect(user.longestWaitUs).toBeLessThanOrEqual(TIMEOUT_US);
         // A wait is recorded only when it ends, so each client must have been served again.
         expect(user.answered.at(-1)?.answeredAt).toBeGreaterThan(killedAt + TIMEOUT_US);
-        user.asks = false;
+        user.isSending = false;
       }
       group.run(500_000);
       judge(group);
@@ -181,7 +181,7 @@ describe('three members of etcd', () => {
     world.external(() => world.healFault('cut'));
     group.run(3_000_000);
     expect(user.answered.length).toBeGreaterThan(before + 20);
-    for (const each of users) each.asks = false;
+    for (const each of users) each.isSending = false;
     group.run(1_000_000);
     judge(group);
   });
@@ -228,7 +228,7 @@ describe('three members of etcd', () => {
     group.run(2_000_000);
     const [user] = users;
     expect(user?.answered.length).toBeGreaterThan(50);
-    must(user, 'user').asks = false;
+    must(user, 'user').isSending = false;
     group.run(1_000_000);
     judge(group);
   });

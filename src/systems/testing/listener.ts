@@ -9,15 +9,15 @@ import type { MiniOptions } from './mini-cluster.ts';
 
 /** A stub of a capture. It subscribes to the Regions that the test names, and records the events that it receives, in order. */
 export class Listener implements Actor {
-  readonly heard: (CdcEventBatch | CdcResolved)[] = [];
+  readonly received: (CdcEventBatch | CdcResolved)[] = [];
 
   start(): void {}
   receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     if (message.kind === 'test.subscribe') {
       const { store, register } = message as Message & { store: ProcessId; register: CdcRegister };
       ctx.send(store, register);
-    } else if (message.kind === 'cdc.events') this.heard.push(message as CdcEventBatch);
-    else if (message.kind === 'cdc.resolved') this.heard.push(message as CdcResolved);
+    } else if (message.kind === 'cdc.events') this.received.push(message as CdcEventBatch);
+    else if (message.kind === 'cdc.resolved') this.received.push(message as CdcResolved);
     void from;
   }
   timer(): void {}
@@ -32,30 +32,34 @@ export class Listener implements Actor {
   }
 
   rows(requestId: number): CdcRow[] {
-    return this.heard.flatMap((m) => (m.kind === 'cdc.events' && m.requestId === requestId ? m.rows : []));
+    return this.received.flatMap((m) => (m.kind === 'cdc.events' && m.requestId === requestId ? m.rows : []));
   }
   errors(requestId: number): string[] {
-    return this.heard.flatMap((m) =>
+    return this.received.flatMap((m) =>
       m.kind === 'cdc.events' && m.requestId === requestId && m.error !== null ? [m.error.type] : [],
     );
   }
   resolved(requestId: number): Ts[] {
-    return this.heard.flatMap((m) =>
+    return this.received.flatMap((m) =>
       m.kind === 'cdc.resolved' && m.requestIds.includes(requestId) ? [m.ts] : [],
     );
   }
 }
 
 /** Creates a cluster with a listener, and runs the checks of resolved ts safety and causality on it. */
-export function listening(options: MiniOptions): { c: MiniCluster; ear: Listener; violations: Violation[] } {
+export function clusterWithListener(options: MiniOptions): {
+  c: MiniCluster;
+  ear: Listener;
+  violations: Violation[];
+} {
   const c = new MiniCluster(options);
-  const ear = new Listener();
+  const listener = new Listener();
   c.world.addProcess({
     id: 'ear',
     kind: 'capture',
     cluster: 'upstream',
     zone: 'az-1',
-    actor: ear,
+    actor: listener,
     clockOffsetUs: 0,
   });
   const checks = createChecks(['resolved-ts-safety', 'causality']);
@@ -64,7 +68,7 @@ export function listening(options: MiniOptions): { c: MiniCluster; ear: Listener
     c.trace.push(record);
     for (const check of checks) check.observe(record, (v) => violations.push(v));
   };
-  return { c, ear, violations };
+  return { c, ear: listener, violations };
 }
 
 /** Subscribes the listener to a whole Region, with the Region epoch that `store` knows. */

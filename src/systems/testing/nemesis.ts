@@ -6,17 +6,17 @@ import type { Order } from '../pd/msg.ts';
 import { counter, MiniCluster } from './mini-cluster.ts';
 import type { MiniOptions } from './mini-cluster.ts';
 
-export interface Tormented {
+export interface NemesisResult {
   readonly cluster: MiniCluster;
   readonly violations: readonly Violation[];
   readonly checks: readonly Check[];
 }
 
 /**
- * Runs a cluster under load with random splits, merges, leader transfers, crashes and link cuts, and with replica changes if `moving`. The
+ * Runs a cluster under load with random splits, merges, leader transfers, crashes and link cuts, and with replica changes if `changesReplicas`. The
  * checks observe every trace record. Then all faults are healed, and the workload must finish.
  */
-export function torment(seed: number, options: MiniOptions = {}, moving = false): Tormented {
+export function runNemesis(seed: number, options: MiniOptions = {}, changesReplicas = false): NemesisResult {
   const stores = options.stores ?? 3;
   const rng = Rng.fromSeed(seed).fork('nemesis');
   const cluster = new MiniCluster({
@@ -36,7 +36,7 @@ export function torment(seed: number, options: MiniOptions = {}, moving = false)
   cluster.run(1.2);
   for (let step = 0; step < 40; step++) {
     world.external(() => {
-      const dice = rng.below(moving ? 16 : 10);
+      const dice = rng.below(changesReplicas ? 16 : 10);
       const store = `store-${1 + rng.below(stores)}`;
       const regions = cluster
         .store(1 + rng.below(stores))

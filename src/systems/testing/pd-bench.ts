@@ -35,7 +35,7 @@ export class PdBench {
     for (const work of this.ctx.takeWrites()) this.pd.written(work, this.ctx);
   }
 
-  say(from: string, message: Omit<Message, 'bytes'> & Record<string, unknown>): void {
+  deliver(from: string, message: Omit<Message, 'bytes'> & Record<string, unknown>): void {
     this.pd.receive(from, { bytes: 64, ...message }, this.ctx);
   }
 

@@ -5,7 +5,7 @@ import type { PdActor } from '../pd/index.ts';
 import type { RemoveOperator, SwitchScheduler } from '../pd/msg.ts';
 import { counter, TEST_CONFIG } from './mini-cluster.ts';
 import type { MiniCluster, MiniOptions } from './mini-cluster.ts';
-import { watched } from './watched.ts';
+import { checkedCluster } from './watched.ts';
 import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
 
@@ -22,7 +22,7 @@ function scheduled(schedulers: readonly PdSchedulerName[], options: MiniOptions 
     pd: { ...TEST_CONFIG.pd, ...options.config?.pd, schedulers, storeLimitPerMinute: 6_000 },
     store: { ...TEST_CONFIG.store, regionHeartbeatUs: 200_000, storeHeartbeatUs: 200_000 },
   };
-  return watched({ workloads: [counter(4, 30)], ...options, config });
+  return checkedCluster({ workloads: [counter(4, 30)], ...options, config });
 }
 
 const pd = (c: MiniCluster): PdActor => c.world.process('pd-1').actor as PdActor;

@@ -5,7 +5,7 @@ import { MiniCluster } from './mini-cluster.ts';
 import type { MiniOptions } from './mini-cluster.ts';
 
 /** Creates a cluster that all checks observe. The first violation throws. */
-export function watched(options: MiniOptions): MiniCluster {
+export function checkedCluster(options: MiniOptions): MiniCluster {
   const cluster = new MiniCluster(options);
   const checks = createChecks();
   cluster.world.onRecord = (record) => {

@@ -13,7 +13,7 @@ import type { Answer, Call } from '../tikv-client/call.ts';
 import type { Caller, ClientHost } from '../tikv-client/caller.ts';
 import { TikvClient } from '../tikv-client/client.ts';
 import type { ClientTimer } from '../tikv-client/client.ts';
-import { inquire, onSecondary, onStatus, onKeyResolved } from '../tikv-client/txn/lock-resolution.ts';
+import { beginResolution, onSecondary, onStatus, onKeyResolved } from '../tikv-client/txn/lock-resolution.ts';
 import type { LockResolution, Step } from '../tikv-client/txn/lock-resolution.ts';
 import type { KvBody } from '../tikv-client/txn/send.ts';
 import { callId, setTimer } from './capture-context.ts';
@@ -160,7 +160,7 @@ export class LockResolver {
       if (resolution.phase === 'secondaries') this.take(onSecondary(resolution, message), nowTs, context);
     } else if (message.kind === 'kv.resolve-lock-response') {
       const resolved = onKeyResolved(resolution);
-      if (resolved.left === 0) this.resolutions.delete(startTs);
+      if (resolved.pendingResponses === 0) this.resolutions.delete(startTs);
       else this.resolutions.set(startTs, { resolution: resolved, nowTs });
     }
   }
@@ -202,25 +202,25 @@ export class LockResolver {
   private onLock(lock: LockInfo, nowTs: Ts, context: CaptureContext): void {
     const known = this.resolutions.get(lock.startTs);
     if (known === undefined) {
-      this.take(inquire(lock, TS_ZERO, nowTs), nowTs, context);
+      this.take(beginResolution(lock, TS_ZERO, nowTs), nowTs, context);
       return;
     }
     const { resolution } = known;
     // If the transaction is already being resolved without this key, a later scan finds the lock again.
-    if (resolution.phase === 'telling' || resolution.keys.includes(lock.key)) return;
+    if (resolution.phase === 'resolving' || resolution.keys.includes(lock.key)) return;
     const keys = [...resolution.keys, lock.key];
     this.resolutions.set(lock.startTs, { ...known, resolution: { ...resolution, keys } });
   }
 
   /** Records the next step of resolving a transaction, and sends that step's requests. */
-  private take({ resolution, asks }: Step, nowTs: Ts, context: CaptureContext): void {
+  private take({ resolution, requests }: Step, nowTs: Ts, context: CaptureContext): void {
     const { phase, commitTs, lock } = resolution;
     const { startTs } = lock;
     const { capture } = context.env;
-    context.ctx.sometimes('ticdc.stuck-lock-resolved', phase === 'telling');
+    context.ctx.sometimes('ticdc.stuck-lock-resolved', phase === 'resolving');
     this.resolutions.set(startTs, { resolution, nowTs });
-    for (const { key, body } of asks) {
-      if (phase === 'telling')
+    for (const { key, body } of requests) {
+      if (phase === 'resolving')
         context.ctx.trace({ kind: 'puller.lock-resolved', capture, key, lockTs: startTs, commitTs });
       this.ask(encodeRawKey(key), body, { scan: null, startTs }, context);
     }
@@ -268,7 +268,7 @@ class ResolverHost implements ClientHost {
     return this.resolver.pendingRequest(index);
   }
 
-  onceOnly(): boolean {
+  isNonIdempotent(): boolean {
     return false;
   }
 
@@ -286,7 +286,7 @@ class ResolverHost implements ClientHost {
 
   // These callbacks are unused: requests have no deadline and one key each, and only results are traced, not attempts.
   onGaveUp(): void {}
-  onScattered(): void {}
+  onSpansRegions(): void {}
   onNoTs(): void {}
   onRetry(): void {}
 }

@@ -10,7 +10,7 @@ import { composeTs, logicalOf, physicalMs, type Ts } from '../../model/ts.ts';
 import type { Message } from '../../sim/actor.ts';
 import { TikvClient } from '../tikv-client/client.ts';
 import type { ClientTimer } from '../tikv-client/client.ts';
-import type { Ending, TxnPlan, TxnWrite } from '../tikv-client/txn/host.ts';
+import type { TxnOutcome, TxnPlan, TxnWrite } from '../tikv-client/txn/host.ts';
 import { workOf } from '../tikv-client/txn/send.ts';
 import { transaction } from '../tikv-client/txn/transaction.ts';
 import { awaitedLocks } from '../tikv-client/txn/work.ts';
@@ -147,7 +147,7 @@ export class Syncpoints implements TxnWriter {
     ];
   }
 
-  onEnded(how: Ending, host: TxnWriterHost, context: CaptureContext): void {
+  onEnded(how: TxnOutcome, host: TxnWriterHost, context: CaptureContext): void {
     const { startTs, mutations, values } = workOf(this.batch);
     this.tikv.forget(this.batch);
     if (how !== 'acked') {

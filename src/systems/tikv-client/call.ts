@@ -6,7 +6,7 @@ import { BACKOFFS } from './backoff.ts';
 import type { Backoff } from './backoff.ts';
 
 const NO_EPOCH: RegionEpoch = { confVer: 0, version: 0 };
-const NOWHERE: KeyRange = { startKey: '', endKey: '' };
+const NO_RANGE: KeyRange = { startKey: '', endKey: '' };
 
 /** The number of attempts of one call that get distinct numbers. Far more than fit into any deadline. */
 const ATTEMPTS_PER_CALL = 4_096;
@@ -74,10 +74,10 @@ export class Call {
   process: ProcessId = '';
   region: RegionId = 0;
   epoch: RegionEpoch = NO_EPOCH;
-  bounds: KeyRange = NOWHERE;
+  bounds: KeyRange = NO_RANGE;
   sentAtUs = 0;
   /** The time that remained until the caller's deadline when the attempt was sent. */
-  leftUs = 0;
+  budgetLeftUs = 0;
 
   constructor(id: number, caller: number, spec: CallSpec) {
     this.id = id;
@@ -120,7 +120,7 @@ export class Call {
     copy.epoch = this.epoch;
     copy.bounds = this.bounds;
     copy.sentAtUs = this.sentAtUs;
-    copy.leftUs = this.leftUs;
+    copy.budgetLeftUs = this.budgetLeftUs;
     return copy;
   }
 }

@@ -34,11 +34,11 @@ export interface ClientHost {
   nextId(): number;
   callerOf(index: number): Caller;
   /** True if the caller's write must not be retried after a lost response, because a retry would be a second operation. */
-  onceOnly(caller: Caller): boolean;
+  isNonIdempotent(caller: Caller): boolean;
   onAnswered(call: Call, answer: Answer, ctx: ActorContext): void;
   onGaveUp(call: Call, error: ClientFailure, ctx: ActorContext): void;
   /** Called when a call ends unsent because its keys span several Regions. `range` is that of its first key's Region. */
-  onScattered(call: Call, range: KeyRange, ctx: ActorContext): void;
+  onSpansRegions(call: Call, range: KeyRange, ctx: ActorContext): void;
   onTs(caller: number, ts: Ts, ctx: ActorContext): void;
   /** Called when PD has given no timestamp by the caller's deadline. */
   onNoTs(caller: number, ctx: ActorContext): void;
@@ -51,5 +51,5 @@ export interface ClientHost {
   /** Called when an attempt is sent to a store. */
   onSent?(call: Call, ctx: ActorContext): void;
   /** True if the call must not be sent now although its route is known. It then backs off and retries. */
-  holdsBack?(call: Call): boolean;
+  shouldDelay?(call: Call): boolean;
 }

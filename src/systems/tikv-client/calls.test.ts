@@ -36,13 +36,13 @@ function twoCalls(deadlineUs: number) {
     client: { rpcTimeoutUs: 4 * SECOND, backoffBaseUs: 2_000, backoffCapUs: 500_000, backoffRate: 1 },
     nextId: () => ++lastId,
     callerOf: () => slot,
-    onceOnly: () => false,
+    isNonIdempotent: () => false,
     onAnswered: () => undefined,
     onGaveUp: (_, error) => {
       gaveUp.push(error);
       calls.forget(slot);
     },
-    onScattered: () => undefined,
+    onSpansRegions: () => undefined,
     onTs: () => undefined,
     onNoTs: () => undefined,
     onRetry: () => undefined,

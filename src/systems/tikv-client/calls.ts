@@ -195,7 +195,7 @@ export class Calls {
     if (call.spec.keys?.every((key) => rangeContains(region, key)) === false) {
       this.close(call, host);
       ctx.sometimes('client.batch-spans-regions', true, region.id);
-      host.onScattered(call, region, ctx);
+      host.onSpansRegions(call, region, ctx);
       return;
     }
     const choice = this.choose(call, target, host, ctx);
@@ -210,7 +210,7 @@ export class Calls {
       this.giveUp(call, ['failure.no-such-store', choice.store], host, ctx);
       return;
     }
-    if (host.holdsBack?.(call) === true) {
+    if (host.shouldDelay?.(call) === true) {
       this.retry(call, ['failure.held-back'], 'regionScheduling', host, ctx);
       return;
     }
@@ -222,7 +222,7 @@ export class Calls {
     call.bounds = region;
     call.sentAtUs = ctx.monotonicUs();
     const { request, deadlineUs } = host.callerOf(call.caller);
-    call.leftUs = deadlineUs - call.sentAtUs;
+    call.budgetLeftUs = deadlineUs - call.sentAtUs;
     const message = { request, call: call.number, region: region.id, epoch: region.epoch, ...body };
     host.onSent?.(call, ctx);
     ctx.send(process, choice.fields === undefined ? message : { ...message, ...choice.fields });
@@ -233,13 +233,17 @@ export class Calls {
     const { pinned } = call.spec;
     const choice = host.choose ? host.choose(call, target, ctx) : { store: pinned || target.store };
     if (choice === null || pinned !== 0 || this.stores.isReachable(choice.store)) return choice;
-    const store = this.stores.standIn(target.region, call.attempts);
+    const store = this.stores.fallbackVoter(target.region, call.attempts);
     return store === null ? null : { ...choice, store };
   }
 
   private onFailedRpc(call: Call, error: ClientFailure, host: ClientHost, ctx: ActorContext): void {
     refundWait(call, host, ctx);
-    this.stores.onSilent(call.store, error[0] === 'failure.timed-out' ? host.client.rpcTimeoutUs : 0, ctx);
+    this.stores.markUnreachable(
+      call.store,
+      error[0] === 'failure.timed-out' ? host.client.rpcTimeoutUs : 0,
+      ctx,
+    );
     this.onUndetermined(call, error, onRpcFailed(call, this.routes), host, ctx);
   }
 
@@ -257,7 +261,7 @@ export class Calls {
       call.undetermined = true;
       caller.undetermined = true;
     }
-    const last = call.last || call.spec.pinned !== 0 || (host.onceOnly(caller) && !call.spec.readOnly);
+    const last = call.last || call.spec.pinned !== 0 || (host.isNonIdempotent(caller) && !call.spec.readOnly);
     if (last) this.giveUp(call, error, host, ctx);
     else this.retry(call, error, backoff, host, ctx);
   }
@@ -306,9 +310,9 @@ export class Calls {
  * Extends the caller's deadline by the time that an attempt waited for its response, because only backoffs use up the retry budget
  * (client-go: config/retry/backoff.go). Waits of concurrent calls are counted once.
  */
-function refundWait({ caller: index, leftUs }: Call, host: ClientHost, ctx: ActorContext): void {
+function refundWait({ caller: index, budgetLeftUs }: Call, host: ClientHost, ctx: ActorContext): void {
   const caller = host.callerOf(index);
-  caller.deadlineUs = Math.max(caller.deadlineUs, ctx.monotonicUs() + leftUs);
+  caller.deadlineUs = Math.max(caller.deadlineUs, ctx.monotonicUs() + budgetLeftUs);
 }
 
 /**

@@ -18,7 +18,7 @@ export interface DiscoveryTimer {
 export class PdDiscovery {
   leader: ProcessId;
   /** True if the leader has failed, and no new leader is known yet. */
-  isInDoubt = false;
+  isLeaderUnknown = false;
   /** The id of the timer for the next GetMembers request, or 0. */
   private timerId = 0;
   private asked = 0;
@@ -28,14 +28,14 @@ export class PdDiscovery {
   }
 
   onFailed(host: ClientHost, ctx: ActorContext): void {
-    this.isInDoubt = true;
+    this.isLeaderUnknown = true;
     if (this.timerId !== 0 || this.members.length < 2) return;
     this.asked = 0;
     this.ask(host, ctx);
   }
 
   onAnswered(): void {
-    this.isInDoubt = false;
+    this.isLeaderUnknown = false;
     this.timerId = 0;
   }
 

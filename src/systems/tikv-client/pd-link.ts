@@ -44,7 +44,7 @@ export class PdLink {
   /** True if the client has switched to another member without a backoff, and has no response from it yet. */
   private isRedirected = false;
   /** The latest deadline for which a timeout timer was set (monotonic µs). */
-  private watchedUs = 0;
+  private timerDeadlineUs = 0;
 
   constructor(pd: PdDiscovery, config: ClientConfig) {
     this.pd = pd;
@@ -53,11 +53,11 @@ export class PdLink {
 
   /** True if a scan for routes may be sent: none is in flight, and the client is not backing off. */
   get canScan(): boolean {
-    return !this.resting && this.scan === null;
+    return !this.isBackingOff && this.scan === null;
   }
 
   get canAskTs(): boolean {
-    return !this.resting && this.tso === null;
+    return !this.isBackingOff && this.tso === null;
   }
 
   get idle(): boolean {
@@ -69,7 +69,7 @@ export class PdLink {
       on: 'pd',
       member: this.member,
       sentAt: (this.tso ?? this.scan)?.sentAtUs ?? 0,
-      isBackingOff: this.resting,
+      isBackingOff: this.isBackingOff,
     };
   }
 
@@ -119,24 +119,25 @@ export class PdLink {
     if (!this.pd.follow(leader)) this.pd.onFailed(host, ctx);
     // Two members that each name the other would otherwise be asked in turn without a pause.
     else if (!this.isRedirected) this.startOver();
-    if (!this.idle) this.rest(host, ctx);
+    if (!this.idle) this.backOff(host, ctx);
   }
 
   /** Backs off and looks for the leader, after PD has replied with an error. */
   onRefused(host: ClientHost, ctx: ActorContext): void {
     this.pd.onFailed(host, ctx);
-    this.rest(host, ctx);
+    this.backOff(host, ctx);
   }
 
   /** Handles another member's report of PD's leader. Returns true if the client switches to it, abandoning the calls in flight. */
   onLeaderNamed(leader: ProcessId): boolean {
-    const turns = this.pd.isInDoubt && this.pd.follow(leader);
-    if (turns) this.startOver();
-    return turns;
+    const switches = this.pd.isLeaderUnknown && this.pd.follow(leader);
+    if (switches) this.startOver();
+    return switches;
   }
 
   onTimer(timer: PdTimer, host: ClientHost, ctx: ActorContext): void {
-    if (timer.kind === 'client.pd-discover') this.pd.onTimer(timer, this.resting || !this.idle, host, ctx);
+    if (timer.kind === 'client.pd-discover')
+      this.pd.onTimer(timer, this.isBackingOff || !this.idle, host, ctx);
     else if (timer.kind === 'client.pd-retry' && timer.id === this.retryId) this.retryId = 0;
   }
 
@@ -146,8 +147,8 @@ export class PdLink {
     const dueUs = Math.min(this.scan?.sentAtUs ?? Infinity, this.tso?.sentAtUs ?? Infinity) + timeoutUs;
     const leftUs = dueUs - ctx.monotonicUs();
     if (leftUs <= 0) return true;
-    if (leftUs <= timeoutUs / 2 && dueUs !== this.watchedUs) {
-      this.watchedUs = dueUs;
+    if (leftUs <= timeoutUs / 2 && dueUs !== this.timerDeadlineUs) {
+      this.timerDeadlineUs = dueUs;
       host.wake(leftUs, { kind: 'client.pd-timeout' }, ctx);
     }
     return false;
@@ -160,11 +161,11 @@ export class PdLink {
     copy.failures = this.failures;
     copy.retryId = this.retryId;
     copy.isRedirected = this.isRedirected;
-    copy.watchedUs = this.watchedUs;
+    copy.timerDeadlineUs = this.timerDeadlineUs;
     return copy;
   }
 
-  private get resting(): boolean {
+  private get isBackingOff(): boolean {
     return this.retryId !== 0;
   }
 
@@ -183,7 +184,7 @@ export class PdLink {
     this.isRedirected = true;
   }
 
-  private rest(host: ClientHost, ctx: ActorContext): void {
+  private backOff(host: ClientHost, ctx: ActorContext): void {
     this.scan = null;
     this.tso = null;
     this.isRedirected = false;

@@ -14,7 +14,7 @@ export function onRegionError(call: Call, error: RegionError, routes: Routes): B
     case 'NotLeader':
       return onNotLeader(call, error.leaderStore, routes);
     case 'EpochNotMatch': {
-      routes.absorb(error.regions, call.store);
+      routes.updateFromEpochNotMatch(error.regions, call.store);
       const now = routes.locate(call.encodedKey);
       if (now !== null && (now.region.id !== call.region || !sameEpoch(now.region.epoch, call.epoch)))
         return null;

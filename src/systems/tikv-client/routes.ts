@@ -90,7 +90,7 @@ export class Routes {
   }
 
   /** Adds the Regions from an EpochNotMatch error, assuming that their leaders are on the store that sent it. */
-  absorb(regions: readonly Region[], fromStore: StoreId): void {
+  updateFromEpochNotMatch(regions: readonly Region[], fromStore: StoreId): void {
     for (const region of regions) {
       const known = this.table.byId(region.id);
       if (known !== null && sameEpoch(known.region.epoch, region.epoch)) continue;

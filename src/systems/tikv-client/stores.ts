@@ -53,7 +53,7 @@ export class KnownStores {
    * Returns a reachable voter, in rotation, to try instead of an unreachable leader; null if there is none. It may be or know the new
    * leader.
    */
-  standIn({ peers }: Region, turn: number): StoreId | null {
+  fallbackVoter({ peers }: Region, turn: number): StoreId | null {
     const voters = peers.filter(
       (peer) => isVoter(peer) && this.stores.has(peer.storeId) && this.isReachable(peer.storeId),
     );
@@ -71,7 +71,7 @@ export class KnownStores {
   }
 
   /** Marks a store unreachable after a failed call, until it answers a health check. It also counts as slow for `slowUs` from now. */
-  onSilent(store: StoreId, slowUs: number, ctx: ActorContext): void {
+  markUnreachable(store: StoreId, slowUs: number, ctx: ActorContext): void {
     const known = this.stores.get(store);
     if (known === undefined || !this.isReachable(store)) return;
     this.stores.set(store, { ...known, slowUntilUs: ctx.monotonicUs() + slowUs });

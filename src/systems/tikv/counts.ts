@@ -15,7 +15,7 @@ const SHOWN_MAX = 32;
 /** Looks up another store. A round is shown from both ends: the requester knows which replies arrived, and each voter what it decided. */
 export type StoreLookup = (store: StoreId) => Store | undefined;
 
-type Count = Pick<QuorumRoundRow, 'what' | 'since'> &
+type RoundSummary = Pick<QuorumRoundRow, 'what' | 'since'> &
   Partial<Pick<QuorumRoundRow, 'term' | 'index' | 'ended'>> & {
     answerOf(store: StoreId, peer: number): VoterAnswer | null;
   };
@@ -23,7 +23,7 @@ type Count = Pick<QuorumRoundRow, 'what' | 'since'> &
 /** Returns the rounds in which this store has waited long for a quorum, and its elections that have just ended. */
 export function storeRounds(s: Store, checks: Rounds, storeOf: StoreLookup, nowUs: number): QuorumRoundRow[] {
   const rows: QuorumRoundRow[] = [];
-  const add = (peer: Peer, count: Count | null): void => {
+  const add = (peer: Peer, count: RoundSummary | null): void => {
     if (count !== null && (count.ended !== undefined || nowUs - count.since >= LONG_WAIT_US))
       rows.push(rowOf(s, peer, count));
   };
@@ -40,7 +40,7 @@ export function storeRounds(s: Store, checks: Rounds, storeOf: StoreLookup, nowU
   return rows;
 }
 
-function rowOf(s: Store, { region, raft }: Peer, count: Count): QuorumRoundRow {
+function rowOf(s: Store, { region, raft }: Peer, count: RoundSummary): QuorumRoundRow {
   const { what, since, term = raft.term, index = 0, ended = null } = count;
   const answers = region.peers
     .filter(isVoter)
@@ -66,21 +66,22 @@ function votersOf(region: Region): StoreId[][] {
   );
 }
 
-function yes(store: StoreId, at: number, isCounted = true): VoterAnswer {
+function grantedAnswer(store: StoreId, at: number, isCounted = true): VoterAnswer {
   return { store, at, refusal: null, other: 0, isCounted };
 }
 
-function election(s: Store, peer: Peer, ballot: Ballot, storeOf: StoreLookup): Count {
+function election(s: Store, peer: Peer, ballot: Ballot, storeOf: StoreLookup): RoundSummary {
   const { what, term, sinceUs: since, ended } = ballot;
   const answerOf = (store: StoreId): VoterAnswer | null => {
     const counted = ballot.counted.find((each) => each.store === store);
-    if (store === s.storeId) return yes(store, since, counted !== undefined);
+    if (store === s.storeId) return grantedAnswer(store, since, counted !== undefined);
     const voter = storeOf(store);
     const given = voter && answerTo(voter, { what, region: peer.region.id, asker: s.storeId, term });
     // A late reply to an earlier pre-vote of the same term counts too, and may differ from the voter's latest reply.
     const fits =
       counted === undefined ? (given?.atUs ?? -1) >= since : counted.isGranted === (given?.refusal === null);
-    if (given === undefined || !fits) return counted?.isGranted === true ? yes(store, counted.atUs) : null;
+    if (given === undefined || !fits)
+      return counted?.isGranted === true ? grantedAnswer(store, counted.atUs) : null;
     const { atUs: at, refusal, other } = given;
     return { store, at, refusal, other, isCounted: counted !== undefined };
   };
@@ -88,30 +89,30 @@ function election(s: Store, peer: Peer, ballot: Ballot, storeOf: StoreLookup): C
 }
 
 /** Returns the round of the first uncommitted entry. An entry of an older term can be on a majority and still be uncommitted. */
-function commit(peer: Peer, storeOf: StoreLookup): Count | null {
+function commit(peer: Peer, storeOf: StoreLookup): RoundSummary | null {
   const { raft } = peer;
   if (raft.committed === raft.lastIndex) return null;
   const index = raft.committed + 1;
-  const since = peer.leaseMarks.find((mark) => mark.index >= index)?.atUs;
+  const since = peer.leaseProposals.find((mark) => mark.index >= index)?.atUs;
   if (since === undefined) return null;
   const term = raft.termAt(index);
   const answerOf = (store: StoreId, id: number): VoterAnswer | null => {
     const isCounted = raft.matchOf(id) >= index;
     const isOnDisk = storeOf(store)?.peers.get(peer.region.id)?.storage.entryAt(index)?.term === term;
-    return isCounted || isOnDisk ? yes(store, since, isCounted) : null;
+    return isCounted || isOnDisk ? grantedAnswer(store, since, isCounted) : null;
   };
   return { what: 'commit', term, index, since, answerOf };
 }
 
 /** Returns the round of the oldest pending read index. It has no refusals, because a voter that refuses deposes the leader. */
-function read({ raft, reads }: Peer): Count | null {
+function read({ raft, reads }: Peer): RoundSummary | null {
   const since = reads[0]?.startedUs;
   // A leader sends no read index heartbeats before its first commit.
   if (since === undefined || !raft.hasConfirmedRead(raft.id)) return null;
   return {
     what: 'read',
     since,
-    answerOf: (store, id) => (raft.hasConfirmedRead(id) ? yes(store, since) : null),
+    answerOf: (store, id) => (raft.hasConfirmedRead(id) ? grantedAnswer(store, since) : null),
   };
 }
 
@@ -121,27 +122,27 @@ function checkLeader(
   checks: Rounds,
   storeOf: StoreLookup,
   nowUs: number,
-): Count | null {
+): RoundSummary | null {
   const region = peer.region.id;
-  const lack = checks.lackOf(region, nowUs);
-  if (lack === undefined) return null;
+  const missingQuorum = checks.missingQuorumOf(region, nowUs);
+  if (missingQuorum === undefined) return null;
   const answerOf = (store: StoreId): VoterAnswer | null => {
-    if (lack.agreed.includes(store)) return yes(store, lack.sinceUs);
+    if (missingQuorum.agreed.includes(store)) return grantedAnswer(store, missingQuorum.sinceUs);
     const voter = storeOf(store);
     const given =
       voter && answerTo(voter, { what: 'check-leader', region, asker: s.storeId, term: peer.raft.term });
     if (given === undefined) return null;
     const { atUs: at, refusal, other } = given;
-    return { store, at, refusal, other, isCounted: !lack.silent.includes(store) };
+    return { store, at, refusal, other, isCounted: !missingQuorum.silent.includes(store) };
   };
-  return { what: 'check-leader', since: lack.sinceUs, answerOf };
+  return { what: 'check-leader', since: missingQuorum.sinceUs, answerOf };
 }
 
-function rollback({ mergeState, rollbackVotes, rollbackSinceUs: since }: Peer): Count | null {
+function rollback({ mergeState, rollbackVotes, rollbackSinceUs: since }: Peer): RoundSummary | null {
   if (mergeState === null || rollbackVotes.length === 0) return null;
   return {
     what: 'rollback',
     since,
-    answerOf: (store) => (rollbackVotes.includes(store) ? yes(store, since) : null),
+    answerOf: (store) => (rollbackVotes.includes(store) ? grantedAnswer(store, since) : null),
   };
 }

@@ -42,16 +42,16 @@ export function answerGet(
 }
 
 /** The size of the explanation in a reply to a request that failed permanently. */
-export const NEVER_BYTES = 96;
+export const PERMANENT_FAILURE_BYTES = 96;
 
 /** Replies with a permanent failure: no retry can succeed, on any store. */
-export function answerNever(
+export function answerPermanentFailure(
   kind: 'raw.write-response' | 'raw.get-response' | 'raw.cas-response',
   to: Caller,
   never: ClientFailure,
   ctx: ActorContext,
 ): void {
   const { request, call } = to;
-  const answer = { bytes: 32 + NEVER_BYTES, request, call, error: null, never };
+  const answer = { bytes: 32 + PERMANENT_FAILURE_BYTES, request, call, error: null, never };
   ctx.send(to.from, { kind, ...answer });
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { SystemConfig } from '../../model/config.ts';
-import { listening, subscribe } from '../testing/listener.ts';
+import { clusterWithListener, subscribe } from '../testing/listener.ts';
 import { counter, TEST_CONFIG } from '../testing/mini-cluster.ts';
 import type { MiniCluster } from '../testing/mini-cluster.ts';
-import { watched } from '../testing/watched.ts';
+import { checkedCluster } from '../testing/watched.ts';
 
 const hibernating = (heartbeatTicks: number): SystemConfig => ({
   ...TEST_CONFIG,
@@ -12,7 +12,7 @@ const hibernating = (heartbeatTicks: number): SystemConfig => ({
 
 describe('hibernating Regions', () => {
   it.each([1, 2])('stop talking with a heartbeat every %i ticks, and wake for a write', (ticks) => {
-    const c = watched({
+    const c = checkedCluster({
       config: hibernating(ticks),
       workloads: [{ ...counter(2, 5), startAtUs: 10_000_000 }],
     });
@@ -26,7 +26,10 @@ describe('hibernating Regions', () => {
   });
 
   it('elect somebody else when their leader is paused and a client comes', () => {
-    const c = watched({ config: hibernating(2), workloads: [{ ...counter(2, 5), startAtUs: 8_000_000 }] });
+    const c = checkedCluster({
+      config: hibernating(2),
+      workloads: [{ ...counter(2, 5), startAtUs: 8_000_000 }],
+    });
     c.run(6);
     c.world.external(() => c.world.pause('store-1'));
     c.run(20);
@@ -38,7 +41,7 @@ describe('hibernating Regions', () => {
 
   it('count the ticks that they sleep through when their leader is lost', () => {
     const gaps = [1, 2, 3, 4, 5, 6].map((seed) => {
-      const c = watched({ seed, config: hibernating(2) });
+      const c = checkedCluster({ seed, config: hibernating(2) });
       c.run(6);
       expect(sleepers(c)).toEqual([1, 2, 3]);
       const from = c.world.now;
@@ -53,7 +56,7 @@ describe('hibernating Regions', () => {
   });
 
   it('survive a long partition without an election where nobody writes', () => {
-    const c = watched({ config: hibernating(2) });
+    const c = checkedCluster({ config: hibernating(2) });
     c.run(6);
     const roles = c.count('raft.role-changed');
     c.world.external(() =>
@@ -100,7 +103,7 @@ function heal(c: MiniCluster, others: readonly string[]): void {
 
 describe('the event feed of a hibernating Region', () => {
   it('goes on resolving: CheckLeader confirms the leader without waking anybody', () => {
-    const { c, ear, violations } = listening({ config: hibernating(2) });
+    const { c, ear, violations } = clusterWithListener({ config: hibernating(2) });
     c.run(1);
     subscribe(c, 1, 1, 7);
     c.run(6);
@@ -118,7 +121,7 @@ describe('the event feed of a hibernating Region', () => {
   });
 
   it('wakes for a write and delivers it before it resolves past it', () => {
-    const { c, ear, violations } = listening({
+    const { c, ear, violations } = clusterWithListener({
       config: hibernating(2),
       workloads: [{ ...counter(2, 5), startAtUs: 8_000_000 }],
     });
@@ -133,7 +136,7 @@ describe('the event feed of a hibernating Region', () => {
   });
 
   it('stops where no quorum confirms the leader any more, and that wakes the Region', () => {
-    const { c, ear, violations } = listening({ config: hibernating(2) });
+    const { c, ear, violations } = clusterWithListener({ config: hibernating(2) });
     c.run(1);
     subscribe(c, 1, 1, 7);
     c.run(6);
@@ -158,7 +161,10 @@ describe('a hibernating Region that somebody was cut off from', () => {
     c.store(store).detail(1, 1, 0, c.world.now)?.status.commit ?? 0;
 
   it('takes its paused leader back as a follower of the one elected meanwhile', () => {
-    const c = watched({ config: hibernating(2), workloads: [{ ...counter(2, 5), startAtUs: 8_000_000 }] });
+    const c = checkedCluster({
+      config: hibernating(2),
+      workloads: [{ ...counter(2, 5), startAtUs: 8_000_000 }],
+    });
     c.run(6);
     expect(sleepers(c)).toEqual([1, 2, 3]);
     const term = termOn(c, 1);
@@ -173,7 +179,10 @@ describe('a hibernating Region that somebody was cut off from', () => {
   });
 
   it('brings a follower up to date that missed a write, without an election', () => {
-    const c = watched({ config: hibernating(2), workloads: [{ ...counter(2, 5), startAtUs: 10_000_000 }] });
+    const c = checkedCluster({
+      config: hibernating(2),
+      workloads: [{ ...counter(2, 5), startAtUs: 10_000_000 }],
+    });
     c.run(6);
     expect(sleepers(c)).toEqual([1, 2, 3]);
     const term = termOn(c, 1);

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { counter, TEST_CONFIG } from '../testing/mini-cluster.ts';
 import type { MiniCluster } from '../testing/mini-cluster.ts';
-import { watched } from '../testing/watched.ts';
+import { checkedCluster } from '../testing/watched.ts';
 
 const config = { ...TEST_CONFIG, raft: { ...TEST_CONFIG.raft, logGcThreshold: 50, logGcTickUs: 300_000 } };
 
@@ -15,7 +15,7 @@ function compacted(c: MiniCluster): number[] {
 
 describe('the raft log', () => {
   it('is collected on all stores alike, and on an idle Region once', () => {
-    const c = watched({ config, workloads: [counter(2, 60)] });
+    const c = checkedCluster({ config, workloads: [counter(2, 60)] });
     c.run(2);
     expect(compacted(c)[0]).toBeGreaterThan(50);
     c.run(5);
@@ -27,7 +27,7 @@ describe('the raft log', () => {
   });
 
   it('is kept for a store that is away, also by the next leader: no snapshot is needed', () => {
-    const c = watched({ config, workloads: [counter(4, 300)] });
+    const c = checkedCluster({ config, workloads: [counter(4, 300)] });
     c.run(1.6);
     const commit = (store: number): number => c.store(store).detail(1, 1, 0, c.world.now)?.status.commit ?? 0;
     const held = commit(3);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { counter, TEST_CONFIG } from '../testing/mini-cluster.ts';
-import { watched } from '../testing/watched.ts';
+import { checkedCluster } from '../testing/watched.ts';
 import { balancedKey } from './raftstore/load-split.ts';
 
 describe('a store that was away', () => {
@@ -10,7 +10,7 @@ describe('a store that was away', () => {
       raft: { ...TEST_CONFIG.raft, logGcCountLimit: 500 },
       store: { ...TEST_CONFIG.store, snapshotBytesPerS: 50_000 },
     };
-    const c = watched({ config: slow, workloads: [counter(8, 400)] });
+    const c = checkedCluster({ config: slow, workloads: [counter(8, 400)] });
     c.run(1.6);
     c.world.external(() => c.world.kill('store-3'));
     c.run(12);
@@ -32,7 +32,7 @@ describe('a store that was away', () => {
       // A cut connection is noticed, and opened again, before the log is given up.
       net: { ...TEST_CONFIG.net, keepaliveTimeoutUs: 200_000 },
     };
-    const c = watched({ config, workloads: [{ ...counter(4, 1_000), thinkUs: 20_000 }] });
+    const c = checkedCluster({ config, workloads: [{ ...counter(4, 1_000), thinkUs: 20_000 }] });
     const away = (seconds: number): number => {
       const match = c.store(3).detail(1, 1, 0, c.world.now)?.status.commit ?? 0;
       for (const process of ['store-1', 'store-2'])
@@ -78,7 +78,7 @@ describe('a target of leadership', () => {
   const UP_TO_TEN = { ...TEST_CONFIG, raft: { ...TEST_CONFIG.raft, leaderTransferMaxLogLag: 10 } };
 
   it('is refused at once where its log is as far behind as the limit, and PD hears why', () => {
-    const c = watched({ config: UP_TO_TEN, workloads: [{ ...counter(4, 60), thinkUs: 5_000 }] });
+    const c = checkedCluster({ config: UP_TO_TEN, workloads: [{ ...counter(4, 60), thinkUs: 5_000 }] });
     c.run(1.6);
     c.world.external(() =>
       c.world.beginFault('f', [
@@ -99,7 +99,7 @@ describe('a target of leadership', () => {
   });
 
   it('does not take it while it has applied too little, and takes it when it has', () => {
-    const c = watched({ config: UP_TO_TEN, workloads: [{ ...counter(4, 60), thinkUs: 5_000 }] });
+    const c = checkedCluster({ config: UP_TO_TEN, workloads: [{ ...counter(4, 60), thinkUs: 5_000 }] });
     c.run(1.6);
     c.world.external(() =>
       c.world.beginFault('f', [{ type: 'lane-stalled', process: 'store-3', lane: 'apply', tag: 'region:1' }]),

@@ -3,12 +3,12 @@ import { must } from '../../base/assert.ts';
 import type { SystemConfig } from '../../model/config.ts';
 import { TEST_CONFIG } from '../testing/mini-cluster.ts';
 import type { MiniCluster } from '../testing/mini-cluster.ts';
-import { watched } from '../testing/watched.ts';
+import { checkedCluster } from '../testing/watched.ts';
 import { english } from '../../model/words/index.ts';
 import { formatStatement } from '../../model/words/statement.ts';
 
 /** Minutes and hours of the real settings, as seconds. */
-const IMPATIENT: SystemConfig = {
+const SHORT_TIMEOUT: SystemConfig = {
   ...TEST_CONFIG,
   store: { ...TEST_CONFIG.store, abnormalLeaderMissingUs: 2_000_000, maxLeaderMissingUs: 4_000_000 },
 };
@@ -23,7 +23,7 @@ function reasonOf(c: MiniCluster, store: number, region: number): string {
 
 describe('a peer that nobody leads any more', () => {
   it('asks PD where no other store can be reached, and is destroyed as removed', () => {
-    const c = watched({ config: IMPATIENT, stores: 4, replicas: 3 });
+    const c = checkedCluster({ config: SHORT_TIMEOUT, stores: 4, replicas: 3 });
     c.run(1);
     c.admin(1, { type: 'add-peer', store: 4 });
     c.run(2);
@@ -42,7 +42,7 @@ describe('a peer that nobody leads any more', () => {
   });
 
   it('asks PD also as a learner, which never forgets its leader', () => {
-    const c = watched({ config: IMPATIENT, stores: 4, replicas: 3 });
+    const c = checkedCluster({ config: SHORT_TIMEOUT, stores: 4, replicas: 3 });
     c.run(1);
     c.admin(1, { type: 'add-peer', store: 4, learner: true });
     c.run(2);
@@ -57,7 +57,7 @@ describe('a peer that nobody leads any more', () => {
   });
 
   it('stays where PD says that it is still a member', () => {
-    const c = watched({ config: IMPATIENT });
+    const c = checkedCluster({ config: SHORT_TIMEOUT });
     c.run(1);
     for (const other of [1, 2])
       c.world.external(() =>
@@ -75,7 +75,7 @@ describe('a peer that nobody leads any more', () => {
   });
 
   it('stays where it missed a whole merge, until the target on its store has absorbed it', () => {
-    const c = watched({ config: IMPATIENT, splitKeys: ['h'] });
+    const c = checkedCluster({ config: SHORT_TIMEOUT, splitKeys: ['h'] });
     c.run(1);
     c.world.external(() =>
       c.world.beginFault('f', [{ type: 'lane-stalled', process: 'store-3', lane: 'apply' }]),
@@ -92,7 +92,7 @@ describe('a peer that nobody leads any more', () => {
   });
 
   it('is destroyed where its Region was merged away and the target has left its store', () => {
-    const c = watched({ config: IMPATIENT, stores: 4, replicas: 3, splitKeys: ['h'] });
+    const c = checkedCluster({ config: SHORT_TIMEOUT, stores: 4, replicas: 3, splitKeys: ['h'] });
     c.run(1);
     // Store 2 leads the target. It proposes the CommitMerge only once store 3 cannot hear it.
     c.world.external(() =>

@@ -9,7 +9,7 @@ import { maxTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
 import { LONG_WAIT_US } from '../../model/waits.ts';
 import type { ResolvedTsHoldReason } from '../../model/words/held.ts';
 import type { Status } from '../../raft/index.ts';
-import { blame } from './cdc/blame.ts';
+import { holdReason } from './cdc/blame.ts';
 import type { CdcEndpoint } from './cdc/endpoint.ts';
 import type { Peer } from './raftstore/peer.ts';
 import { leaseLeftUs } from './raftstore/reads.ts';
@@ -49,7 +49,7 @@ export interface LedRegion {
 const IN_FLIGHT_SHOWN_MAX = 32;
 
 export function storeStatus(s: Store, cdc: CdcEndpoint, nowUs: number): StoreStatus {
-  const flying = writesInFlight(s, nowUs);
+  const inFlight = writesInFlight(s, nowUs);
   const peers: PeerRow[] = [];
   const regions: LedRegion[] = [];
   let leaders = 0;
@@ -57,7 +57,7 @@ export function storeStatus(s: Store, cdc: CdcEndpoint, nowUs: number): StoreSta
     if (peer.isLeader) leaders++;
     peers.push(peerStatus(s, peer, nowUs));
     if (!peer.initialized) continue;
-    const writes = flying.get(peer.region.id) ?? [];
+    const writes = inFlight.get(peer.region.id) ?? [];
     regions.push(
       regionStatus(s, cdc, peer, peer.isLeader ? withTxnLocks(s, peer, writes, nowUs) : writes, nowUs),
     );
@@ -162,7 +162,7 @@ const RELAYING_US = US_PER_S;
 
 function noteOf(s: Store, peer: Peer, nowUs: number): PeerRow['note'] {
   if (!peer.initialized) return 'snapshot';
-  if (peer.mergeState !== null || peer.waitsFor !== 0) return 'merging';
+  if (peer.mergeState !== null || peer.awaitedSource !== 0) return 'merging';
   if (peer.raft.leadTransferee !== 0 || peer.transfer !== null) return 'transferring';
   if (peer.asleep) return 'hibernated';
   if (peer.isLeader && s.rules.syncGate && !peer.sync.synced) return 'syncing-ts';
@@ -174,7 +174,7 @@ function regionStatus(
   s: Store,
   cdc: CdcEndpoint,
   peer: Peer,
-  flying: readonly InFlightWrite[],
+  inFlight: readonly InFlightWrite[],
   nowUs: number,
 ): LedRegion {
   let resolvedTs: Ts = TS_ZERO;
@@ -190,9 +190,9 @@ function regionStatus(
     maxTs: peer.maxTs,
     subscribed,
     resolvedTs,
-    heldBy: peer.isLeader ? blame(s, cdc, peer, nowUs) : null,
-    inFlight: flying.slice(0, IN_FLIGHT_SHOWN_MAX),
-    inFlightTotal: flying.length,
+    heldBy: peer.isLeader ? holdReason(s, cdc, peer, nowUs) : null,
+    inFlight: inFlight.slice(0, IN_FLIGHT_SHOWN_MAX),
+    inFlightTotal: inFlight.length,
     keys: peer.keys,
     hasTwoKeys: peer.keys > 1 && s.engine.hasTwoKeys(peer.region),
     bytes: peer.bytes,

@@ -3,7 +3,7 @@ import { hasQuorum, isVoter, rangeContains } from '../../model/region.ts';
 import type { TimerRow } from '../../model/waits.ts';
 import { LONG_WAIT_US } from '../../model/waits.ts';
 import { lockOf } from './mvcc.ts';
-import { isStarting } from './raftstore/ballots.ts';
+import { isBootstrapElection } from './raftstore/ballots.ts';
 import { isTicking } from './raftstore/hibernate.ts';
 import type { Peer } from './raftstore/peer.ts';
 import { leaseLeftUs } from './raftstore/reads.ts';
@@ -31,14 +31,15 @@ export function storeTimers(s: Store, nowUs: number): TimerRow[] {
       if (leftUs > 0 && isLeaseAtRisk(s, peer, nowUs)) add('lease', peer, leftUs, leaderLeaseUs);
       continue;
     }
-    if (isTicking(peer) && missesLeader(s, peer, nowUs) && votes(peer))
+    if (isTicking(peer) && missesLeader(s, peer, nowUs) && isVotingPeer(peer))
       add('election', peer, electionLeftUs(s, peer, nowUs), 2 * timeoutUs);
-    if (nowUs < s.noVotesUntilUs && votes(peer)) add('vote-ban', peer, s.noVotesUntilUs - nowUs, timeoutUs);
+    if (nowUs < s.noVotesUntilUs && isVotingPeer(peer))
+      add('vote-ban', peer, s.noVotesUntilUs - nowUs, timeoutUs);
   }
   return rows;
 }
 
-function votes(peer: Peer): boolean {
+function isVotingPeer(peer: Peer): boolean {
   const member = peer.peerById(peer.id);
   return member !== null && isVoter(member);
 }
@@ -47,7 +48,7 @@ function votes(peer: Peer): boolean {
 function missesLeader(s: Store, { raft, missedTicks }: Peer, nowUs: number): boolean {
   if (raft.electionElapsed + missedTicks > s.options.config.raft.heartbeatTicks + 1) return true;
   const awaitsFirstLeader = raft.role === 'follower' && raft.term <= INIT_TERM;
-  return raft.lead === 0 && !awaitsFirstLeader && !isStarting(raft.term, nowUs);
+  return raft.lead === 0 && !awaitsFirstLeader && !isBootstrapElection(raft.term, nowUs);
 }
 
 export function electionLeftUs(s: Store, { raft, missedTicks }: Peer, nowUs: number): number {
@@ -61,11 +62,14 @@ function isLeaseAtRisk(s: Store, peer: Peer, nowUs: number): boolean {
   const { heartbeatTicks, tickUs, leaderLeaseUs } = s.options.config.raft;
   const dueUs = nowUs - (heartbeatTicks + 1) * tickUs;
   if (peer.leaseUntilUs - leaderLeaseUs >= dueUs) return false;
-  return !hasQuorum(peer.region, ({ id }) => id === peer.id || (peer.heardUs?.get(id) ?? 0) >= dueUs);
+  return !hasQuorum(
+    peer.region,
+    ({ id }) => id === peer.id || (peer.peerHeartbeatsUs?.get(id) ?? 0) >= dueUs,
+  );
 }
 
 /** Returns the transaction lock on a key if this store leads the key's Region, else null. */
-export function ledLock(s: Store, key: string): { readonly region: number; readonly lock: Lock } | null {
+export function lockIfLeader(s: Store, key: string): { readonly region: number; readonly lock: Lock } | null {
   const encoded = encodeRawKey(key);
   const applied = lockOf(s.engine, encoded);
   for (const { isLeader, region, memoryLocks } of s.peers.values()) {

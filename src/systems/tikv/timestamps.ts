@@ -165,7 +165,7 @@ export class StoreTimestamps {
   waitForBatch(write: WaitingWrite, attempts: number, ctx: ActorContext): boolean {
     if (ctx.reaches('ts.write-tries', attempts)) return false;
     ctx.sometimes('ts.write-waits-for-batch');
-    this.needCache(ctx);
+    this.enableCache(ctx);
     const count = write.type !== 'proposal' && ruleOn(this.rules, 'R-SECOND-TS') ? 2 : 1;
     this.request(false, { ...write, attempts: attempts + 1 }, ctx, count);
     return true;
@@ -188,7 +188,7 @@ export class StoreTimestamps {
   }
 
   /** True if the call to PD with this id is still in flight. */
-  waitsFor(id: number): boolean {
+  isCallInFlight(id: number): boolean {
     return this.provider.outstanding?.id === id;
   }
 
@@ -200,7 +200,7 @@ export class StoreTimestamps {
   }
 
   /** Turns the cache on for the first raw write in a cluster of tables, such as a write typed in the console. */
-  private needCache(ctx: ActorContext): void {
+  private enableCache(ctx: ActorContext): void {
     if (this.caches || !this.config.causalTs.cache) return;
     this.provider.caches = true;
     this.onRenewTimer(ctx);

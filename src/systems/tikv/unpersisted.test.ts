@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { SystemConfig } from '../../model/config.ts';
 import { counter, TEST_CONFIG } from '../testing/mini-cluster.ts';
 import type { MiniCluster } from '../testing/mini-cluster.ts';
-import { watched } from '../testing/watched.ts';
+import { checkedCluster } from '../testing/watched.ts';
 
 const LOAD = { ...counter(4, 600), thinkUs: 5_000 };
 
@@ -13,7 +13,7 @@ function acked(c: MiniCluster, seconds: number): number {
 }
 
 function stalled(store: number, config: SystemConfig = TEST_CONFIG): MiniCluster {
-  const c = watched({ config, workloads: [LOAD] });
+  const c = checkedCluster({ config, workloads: [LOAD] });
   c.run(3);
   expect(c.leaderOf(1)).toBe(1);
   c.world.external(() => c.world.beginFault('disk', [{ type: 'disk-stalled', process: `store-${store}` }]));

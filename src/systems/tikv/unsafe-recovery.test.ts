@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import type { RemoveFailedStores } from '../pd/msg.ts';
 import { counter, TEST_CONFIG } from '../testing/mini-cluster.ts';
-import { watched } from '../testing/watched.ts';
+import { checkedCluster } from '../testing/watched.ts';
 
 it('two of five voters go on without the others, and both know it from the log', () => {
   const config = { ...TEST_CONFIG, store: { ...TEST_CONFIG.store, storeHeartbeatUs: 200_000 } };
-  const c = watched({ stores: 5, replicas: 5, workloads: [counter(4, 30)], config });
+  const c = checkedCluster({ stores: 5, replicas: 5, workloads: [counter(4, 30)], config });
   c.run(6);
   c.world.external(() => {
     for (const store of [1, 2, 3]) c.world.kill(`store-${store}`);

@@ -2,7 +2,7 @@ import SortedBTree from 'sorted-btree';
 import { NORMALISE_LAYOUT_METHOD } from '../../base/normalise.ts';
 import { SharedAcrossCopies } from '../../base/shared-across-copies.ts';
 import type { StringPool } from '../../base/string-pool.ts';
-import { NEVER, Writes } from './writes.ts';
+import { NO_POSITION, Writes } from './writes.ts';
 
 // The package is CommonJS: bundlers import its class directly, but Node's own loader wraps it.
 const BTree = ((SortedBTree as { default?: typeof SortedBTree }).default ??
@@ -12,7 +12,7 @@ const BTree = ((SortedBTree as { default?: typeof SortedBTree }).default ??
 type Entry = string | number;
 
 /** The tree and the write history that all copies of a {@link VersionedTree} share. */
-class Written extends SharedAcrossCopies {
+class SharedHistory extends SharedAcrossCopies {
   /** The write history. Null until the first copy is made; until then, overwritten and deleted values are discarded. */
   writes: Writes | null = null;
 
@@ -37,14 +37,14 @@ class Written extends SharedAcrossCopies {
  */
 export class VersionedTree {
   constructor(
-    private written: Written,
+    private written: SharedHistory,
     private place = 0,
     private count = 0,
   ) {}
 
   /** Returns an empty tree. Trees with mostly the same values should share the pool `strings`. */
   static over(strings: StringPool): VersionedTree {
-    return new VersionedTree(new Written(newTree(), strings));
+    return new VersionedTree(new SharedHistory(newTree(), strings));
   }
 
   get size(): number {
@@ -108,7 +108,7 @@ export class VersionedTree {
 
   /** Starts the write history before a keyframe is taken. For a store that joined during the run, a keyframe is the first copy. */
   [NORMALISE_LAYOUT_METHOD](): void {
-    if (this.written.writes === null) this.countWrites();
+    if (this.written.writes === null) this.startHistory();
   }
 
   clone(): VersionedTree {
@@ -120,14 +120,14 @@ export class VersionedTree {
   snapshot(): VersionedTree {
     if (this.written.writes !== null) return this.clone();
     const { tree, strings } = this.written;
-    return new VersionedTree(new Written(tree.clone(), strings), 0, this.count);
+    return new VersionedTree(new SharedHistory(tree.clone(), strings), 0, this.count);
   }
 
   private visible(entry: Entry | undefined): string | null {
     if (typeof entry !== 'number') return entry ?? null;
     const writes = this.written.writes as Writes;
     const place = writes.lastBefore(entry, this.place);
-    return place === NEVER ? null : writes.valueAt(place);
+    return place === NO_POSITION ? null : writes.valueAt(place);
   }
 
   /** True if {@link visible} would return a value. */
@@ -135,7 +135,7 @@ export class VersionedTree {
     if (typeof entry !== 'number') return entry !== undefined;
     const writes = this.written.writes as Writes;
     const place = writes.lastBefore(entry, this.place);
-    return place !== NEVER && !writes.isDeleted(place);
+    return place !== NO_POSITION && !writes.isDeleted(place);
   }
 
   private write(key: string, value: string | null): void {
@@ -148,13 +148,13 @@ export class VersionedTree {
     }
     let known = this.written.tree.get(key);
     if (this.differsFromRecorded(known, value)) {
-      this.part();
+      this.detach();
       known = this.written.tree.get(key);
     }
     const { tree, writes } = this.written;
     this.count += (value === null ? 0 : 1) - (this.has(known) ? 1 : 0);
     if (this.place++ === writes.length)
-      tree.set(key, writes.add(value, typeof known === 'number' ? known : NEVER));
+      tree.set(key, writes.add(value, typeof known === 'number' ? known : NO_POSITION));
   }
 
   /** True if another copy has already recorded a different key or value at this position. `known` is the entry of the key being written. */
@@ -170,18 +170,18 @@ export class VersionedTree {
   }
 
   /** Moves this copy to a tree of its own. */
-  private part(): void {
+  private detach(): void {
     const tree = newTree();
     for (const [key, value] of this.entries('')) tree.set(key, value);
-    this.written = new Written(tree, this.written.strings);
-    this.countWrites();
+    this.written = new SharedHistory(tree, this.written.strings);
+    this.startHistory();
   }
 
   /** Starts recording the write history, with the current entries as its first writes. */
-  private countWrites(): void {
+  private startHistory(): void {
     const { tree, strings } = this.written;
     const writes = new Writes(strings);
-    for (const [key, value] of [...tree.entries()]) tree.set(key, writes.add(value as string, NEVER));
+    for (const [key, value] of [...tree.entries()]) tree.set(key, writes.add(value as string, NO_POSITION));
     this.written.writes = writes;
     this.place = writes.length;
   }

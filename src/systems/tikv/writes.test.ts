@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Rng } from '../../base/rng.ts';
 import { StringPool } from '../../base/string-pool.ts';
-import { NEVER, Writes } from './writes.ts';
+import { NO_POSITION, Writes } from './writes.ts';
 
 const VALUES = ['', 'a', '\u0000ÿ', '上海', 'a value of some length', null] as const;
 
@@ -14,7 +14,7 @@ test('each write is found at its place, and each key’s last one before any pla
     const key = rng.chance(1, 2) ? i : rng.below(i + 1);
     const value = VALUES[rng.below(VALUES.length)] as string | null;
     const earlier = twin.findLastIndex((write) => write.key === key);
-    expect(writes.add(value, earlier < 0 ? NEVER : earlier)).toBe(i);
+    expect(writes.add(value, earlier < 0 ? NO_POSITION : earlier)).toBe(i);
     twin.push({ key, value });
   }
   expect(writes.length).toBe(twin.length);

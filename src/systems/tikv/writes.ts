@@ -4,7 +4,7 @@ import { STRINGS_PER_PAGE } from '../../base/string-pool.ts';
 const PAGE = 1_024;
 
 /** The position that stands for "before the key's first write". */
-export const NEVER = -1;
+export const NO_POSITION = -1;
 /** The value recorded for a deletion. */
 const DELETED = -1;
 
@@ -14,7 +14,7 @@ class WritesPage {
   readonly values = new Int32Array(PAGE);
   /** For each write, the position of the previous write to its key. Null if every write on this page is its key's first. */
   earlier: Int32Array | null = null;
-  readonly held: StringPage[] = [];
+  readonly stringPages: StringPage[] = [];
 }
 
 /**
@@ -39,9 +39,9 @@ export class Writes {
     const offset = place % PAGE;
     if (offset === 0) this.pages.push(new WritesPage());
     const page = this.pageOf(place);
-    page.values[offset] = value === null ? DELETED : this.keep(value, page.held);
-    if (earlier !== NEVER) {
-      page.earlier ??= new Int32Array(PAGE).fill(NEVER);
+    page.values[offset] = value === null ? DELETED : this.internValue(value, page.stringPages);
+    if (earlier !== NO_POSITION) {
+      page.earlier ??= new Int32Array(PAGE).fill(NO_POSITION);
       page.earlier[offset] = earlier;
     }
     return place;
@@ -52,16 +52,16 @@ export class Writes {
   }
 
   valueAt(place: number): string | null {
-    const { values, held } = this.pageOf(place);
+    const { values, stringPages } = this.pageOf(place);
     const value = values[place % PAGE] as number;
     if (value === DELETED) return null;
-    return (held[Math.floor(value / STRINGS_PER_PAGE)] as StringPage).at(value % STRINGS_PER_PAGE);
+    return (stringPages[Math.floor(value / STRINGS_PER_PAGE)] as StringPage).at(value % STRINGS_PER_PAGE);
   }
 
-  /** Returns the position of a key's last write before `end`, or `NEVER`. `newest` is the position of the key's newest write. */
+  /** Returns the position of a key's last write before `end`, or `NO_POSITION`. `newest` is the position of the key's newest write. */
   lastBefore(newest: number, end: number): number {
     let place = newest;
-    while (place >= end) place = this.pageOf(place).earlier?.[place % PAGE] ?? NEVER;
+    while (place >= end) place = this.pageOf(place).earlier?.[place % PAGE] ?? NO_POSITION;
     return place;
   }
 
@@ -69,7 +69,7 @@ export class Writes {
     return this.pages[Math.floor(place / PAGE)] as WritesPage;
   }
 
-  private keep(value: string, held: StringPage[]): number {
+  private internValue(value: string, held: StringPage[]): number {
     const { page, place } = this.strings.add(value);
     let which = held.lastIndexOf(page);
     if (which < 0) which = held.push(page) - 1;

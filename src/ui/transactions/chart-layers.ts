@@ -18,10 +18,12 @@ import { penTextWidth } from '../base/pen.ts';
 export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: readonly Plot[]): Plot[] {
   const { txns, colours, now, layout } = context;
   if (txns === undefined) return [...plots];
-  const holds = txns.timelines.flatMap((life) => {
-    const [from, to] = [life.hold?.from ?? now, Math.min(now, life.hold?.to ?? now)];
-    const colour = txnColour(colourOfTxn(life.name, txns.names), colours);
-    return to - from >= LONG_RESOLVED_TS_HOLD_US && to > axis.window.from ? [{ life, from, to, colour }] : [];
+  const holds = txns.timelines.flatMap((timeline) => {
+    const [from, to] = [timeline.hold?.from ?? now, Math.min(now, timeline.hold?.to ?? now)];
+    const colour = txnColour(colourOfTxn(timeline.name, txns.names), colours);
+    return to - from >= LONG_RESOLVED_TS_HOLD_US && to > axis.window.from
+      ? [{ life: timeline, from, to, colour }]
+      : [];
   });
   // Skip a period in which an unnamed transaction held back the resolved ts if it overlaps an earlier period. A dead client leaves several
   // at once, and their shading would add up.
@@ -71,15 +73,15 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
 
 function followedDot(context: PaintContext, axis: TimeAxis): PlotLayer[] {
   const { txns, colours, now, layout } = context;
-  const life = txns?.timelines.find((each) => txnHasId(each, txns.followed));
-  if (txns === undefined || life?.end?.is !== 'committed' || life.end.at > now) return [];
-  const busyUs = life.steps.reduce((sum, { is, from, to }) => sum + (is === 'idle' ? 0 : to - from), 0);
-  const sample = { at: life.end.at, value: busyUs };
-  const colour = txnColour(colourOfTxn(life.name, txns.names), colours);
+  const timeline = txns?.timelines.find((each) => txnHasId(each, txns.followed));
+  if (txns === undefined || timeline?.end?.is !== 'committed' || timeline.end.at > now) return [];
+  const busyUs = timeline.steps.reduce((sum, { is, from, to }) => sum + (is === 'idle' ? 0 : to - from), 0);
+  const sample = { at: timeline.end.at, value: busyUs };
+  const colour = txnColour(colourOfTxn(timeline.name, txns.names), colours);
   const dot: PlotLayer = { is: 'dots', samples: [sample], radius: 5, colour, outline: colours.panel };
   const textStyle = { colour, weight: 600, align: 'right', halo: colours.panel } as const;
   const room = xOfTime(axis, sample.at) - axis.box.x - 10;
-  const full = say.txn.state.of(titleOfTxn(life), briefDuration(busyUs));
+  const full = say.txn.state.of(titleOfTxn(timeline), briefDuration(busyUs));
   const words =
     [full, briefDuration(busyUs)].find((each) => penTextWidth(context, each, textStyle) < room) ?? '';
   return layout.isCompact

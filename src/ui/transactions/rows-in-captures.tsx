@@ -15,20 +15,20 @@ const DOT_PX = 9;
 /** Draws the followed transaction's rows as dots in their captures' lanes. A dot is hollow while only the prewrite has arrived. */
 export function TxnRowsInCaptureLanes(props: StageRowProps & { txns: TxnRenderState }) {
   const { layout, frame, txns } = props;
-  const life = txns.timelines.find((each) => txnHasId(each, txns.followed));
-  if (life === undefined || txns.carried.length === 0) return null;
+  const timeline = txns.timelines.find((each) => txnHasId(each, txns.followed));
+  if (timeline === undefined || txns.carried.length === 0) return null;
   return layout.lanes.flatMap((lane, i) => {
     const capture = frame.captures[i];
     return (capture === undefined ? [] : drawnSpansOfCapture(props, capture)).map((own) => {
       const rows = followedTxnRowsInSpan(props, own);
       if (rows.length === 0) return null;
       const isCommitted = rows.every((row) => row.isCommitted);
-      const choices = say.txn.way[isCommitted ? 'committed' : 'prewritten'](rows.length, life.rows);
+      const choices = say.txn.way[isCommitted ? 'committed' : 'prewritten'](rows.length, timeline.rows);
       const note = noteAmong(rows, spanExtentOf(own.span, props), choices, lane, layout.unit);
       return (
         <div
           key={`${i} ${own.span.span}`}
-          className={`txn-carried txn-${colourOfTxn(life.name, txns.names)}`}
+          className={`txn-carried txn-${colourOfTxn(timeline.name, txns.names)}`}
         >
           {rows.map(({ x, isCommitted: isSolid }) => (
             <i

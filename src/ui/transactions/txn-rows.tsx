@@ -88,35 +88,35 @@ function Strip({ box, ...props }: Props & { box: Rect }) {
 function Followed({ id, ...props }: Props & { id: string }) {
   const { txns, layout, state } = props;
   const words = say.txn.strip;
-  const life = txns.timelines.find((each) => txnHasId(each, id));
-  const title = life === undefined ? id : titleOfTxn(life);
+  const timeline = txns.timelines.find((each) => txnHasId(each, id));
+  const title = timeline === undefined ? id : titleOfTxn(timeline);
   const isPlanned = state.commands.some(
     (each) => each.do === 'txnBegin' && each.txn === id && each.at >= state.cursor,
   );
   const sideW = layout.header.x - 4;
   return (
     <div
-      className={`txn-followed txn-${colourOfTxn(life?.name ?? id, txns.names)}`}
+      className={`txn-followed txn-${colourOfTxn(timeline?.name ?? id, txns.names)}`}
       style={{ gridTemplateColumns: layout.isCompact ? undefined : `${sideW}px minmax(0, 1fr)` }}
     >
       <div className="txn-facts">
         <StageButton
-          target={refTo.txn(life ?? { name: id, startTs: 0 })}
+          target={refTo.txn(timeline ?? { name: id, startTs: 0 })}
           name={words.following(say.txn.quoted(title))}
           className="txn-title"
-          hasActions={life?.end === null && life.name !== null}
+          hasActions={timeline?.end === null && timeline.name !== null}
           box={rect(0, 0, layout.isCompact ? 150 : sideW - 12, 24)}
         >
-          {life?.name === null ? sentenceCase(title) : words.following(say.txn.quoted(title))}
+          {timeline?.name === null ? sentenceCase(title) : words.following(say.txn.quoted(title))}
         </StageButton>
-        {life !== undefined && <TxnSummary timeline={life} />}
+        {timeline !== undefined && <TxnSummary timeline={timeline} />}
       </div>
-      {life === undefined ? (
+      {timeline === undefined ? (
         <p className="txn-note">{isPlanned ? words.notYet : words.unknown}</p>
       ) : (
         <>
-          <TxnStepsStrip {...props} timeline={life} />
-          <DownstreamTxnTiles {...props} timeline={life} />
+          <TxnStepsStrip {...props} timeline={timeline} />
+          <DownstreamTxnTiles {...props} timeline={timeline} />
         </>
       )}
     </div>

@@ -44,10 +44,10 @@ export function TxnTimelineChart({
   const rank = (timeline: TxnTimeline) =>
     Number(txnHasId(timeline, txns.followed)) * 2 + Number(timeline.end === null);
   const kept = named.toSorted((a, b) => rank(a) - rank(b)).slice(-ROWS_MAX);
-  const lives = named.filter((life) => kept.includes(life));
+  const lives = named.filter((timeline) => kept.includes(timeline));
   if (lives.length === 0) return <p className="txn-note">{say.txn.strip.none}</p>;
-  const from = Math.min(...lives.map((life) => life.from));
-  const until = Math.max(...lives.map((life) => lastMomentOf(life, now)));
+  const from = Math.min(...lives.map((timeline) => timeline.from));
+  const until = Math.max(...lives.map((timeline) => lastMomentOf(timeline, now)));
   const [left, aheadW] = [
     layout.header.x - box.x + 8,
     layout.isCompact ? 22 : Math.max(112, 136 * layout.unit),
@@ -70,12 +70,12 @@ export function TxnTimelineChart({
           {(until < now || xOf(now) - xOf(at) > 38) && <small>{seconds(at)}</small>}
         </span>
       ))}
-      {lives.map((life, i) => (
+      {lives.map((timeline, i) => (
         <Row
-          key={life.name}
+          key={timeline.name}
           {...props}
           txns={txns}
-          timeline={life}
+          timeline={timeline}
           xOf={xOf}
           left={left}
           box={rect(0, 6 + i * rowH, box.w - 8, rowH)}

@@ -32,7 +32,7 @@ interface BatchWork {
   readonly requests: readonly number[];
   /** The items of each call, in the order in which the calls were made. A call's `tag` is its index here. */
   readonly parts: readonly (readonly number[])[];
-  readonly left: number;
+  readonly outstanding: number;
   readonly answered: number;
   /** The worst outcome of any call so far. */
   readonly how: Ending;
@@ -42,7 +42,7 @@ interface BatchWork {
 }
 
 const REQUEST_BYTES = 64;
-const TOLD_MAX = 12;
+const ROWS_SHOWN_MAX = 12;
 
 /**
  * A batch operation, which sends one request per Region (client-go, rawkv: batches are grouped by Region). It is not atomic: one Region's
@@ -66,7 +66,7 @@ export const batch: OperationKind = {
     let first = true;
     const requests = items.map(({ key }, i) => {
       if (last.get(key) !== i) return 0;
-      if (!first) return host.anotherRequest();
+      if (!first) return host.allocateRequestNumber();
       first = false;
       return slot.request;
     });
@@ -77,7 +77,7 @@ export const batch: OperationKind = {
       ctx.trace({ kind: 'client.invoked', client, request, op: OPS[op], key, value, batch: slot.request });
     });
     const work: BatchWork = {
-      ...{ requests, parts: [], left: items.length, answered: 0, how: 'acked', error: null },
+      ...{ requests, parts: [], outstanding: items.length, answered: 0, how: 'acked', error: null },
       found: items.map(() => null),
     };
     slot.work = work;
@@ -91,7 +91,7 @@ export const batch: OperationKind = {
       );
   },
 
-  onScattered(slot: Slot, call: Call, range: KeyRange, host: OperationHost, ctx: ActorContext): void {
+  onSpansRegions(slot: Slot, call: Call, range: KeyRange, host: OperationHost, ctx: ActorContext): void {
     const { items } = specOf(slot);
     const inside: number[] = [];
     const rest: number[] = [];
@@ -123,7 +123,7 @@ export const batch: OperationKind = {
     });
     slot.work = {
       ...{ ...work, requests, found },
-      left: work.left - part.length,
+      outstanding: work.outstanding - part.length,
       answered: work.answered + part.length,
     };
     finish(slot, host, ctx);
@@ -141,7 +141,7 @@ export const batch: OperationKind = {
       ctx.trace({ kind: `client.${how}`, client: host.process, request, op: OPS[op], key, error });
     }
     const worst = work.how === 'unknown' ? work.how : how;
-    slot.work = { ...work, left: work.left - part.length, how: worst, error };
+    slot.work = { ...work, outstanding: work.outstanding - part.length, how: worst, error };
     finish(slot, host, ctx);
   },
 };
@@ -169,29 +169,29 @@ function send(slot: Slot, part: readonly number[], host: OperationHost, ctx: Act
 /** Ends the batch if no item is outstanding. */
 function finish(slot: Slot, host: OperationHost, ctx: ActorContext): void {
   const { op, items } = specOf(slot);
-  const { left, how, error, answered, parts } = workOf(slot);
-  if (left > 0) return;
+  const { outstanding, how, error, answered, parts } = workOf(slot);
+  if (outstanding > 0) return;
   const keys = items.length;
   if (error !== null) {
     const some = how === 'unknown' ? 'answer.some-unknown' : 'answer.some-failed';
-    host.tell(slot, [some, answered, keys, error], ctx);
-  } else if (op === 'batchGet') host.tell(slot, foundAnswer(slot), ctx);
-  else host.tell(slot, ['answer.all-written', keys, callsOf(parts)], ctx);
+    host.answerConsole(slot, [some, answered, keys, error], ctx);
+  } else if (op === 'batchGet') host.answerConsole(slot, foundAnswer(slot), ctx);
+  else host.answerConsole(slot, ['answer.all-written', keys, countSentCalls(parts)], ctx);
   host.end(slot, how, ctx);
 }
 
 function foundAnswer(slot: Slot): Answered {
   const { items } = specOf(slot);
   const { found } = workOf(slot);
-  const rows = items.slice(0, TOLD_MAX).map(({ key }, i) => {
+  const rows = items.slice(0, ROWS_SHOWN_MAX).map(({ key }, i) => {
     const { value, ts } = found[i] ?? { value: null, ts: TS_ZERO };
     return ['row.version', key, value, ts] as const;
   });
-  return ['answer.all-read', rows, Math.max(0, items.length - TOLD_MAX)];
+  return ['answer.all-read', rows, Math.max(0, items.length - ROWS_SHOWN_MAX)];
 }
 
 /** Counts the calls that were sent. A part that was split by Region was never sent, and its items recur in later parts. */
-function callsOf(parts: BatchWork['parts']): number {
+function countSentCalls(parts: BatchWork['parts']): number {
   return parts.filter((part, index) => !parts.slice(index + 1).some((later) => later[0] === part[0])).length;
 }
 

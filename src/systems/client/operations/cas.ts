@@ -68,7 +68,7 @@ export const cas: OperationKind = {
       ts,
       latencyUs,
     });
-    host.tell(slot, succeeded ? ['answer.swapped', ts] : ['answer.not-swapped', previous], ctx);
+    host.answerConsole(slot, succeeded ? ['answer.swapped', ts] : ['answer.not-swapped', previous], ctx);
     host.end(slot, 'acked', ctx);
   },
 
@@ -77,7 +77,7 @@ export const cas: OperationKind = {
     const { request } = slot;
     const how = slot.undetermined ? 'unknown' : 'failed';
     ctx.trace({ kind: `client.${how}`, client: host.process, request, op: 'cas', key, error });
-    host.tell(slot, [`answer.${how}`, error], ctx);
+    host.answerConsole(slot, [`answer.${how}`, error], ctx);
     host.end(slot, how, ctx);
   },
 };

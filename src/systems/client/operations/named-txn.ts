@@ -85,7 +85,7 @@ export function answerStatement(
   const script = scriptOf(slot);
   if (script === null || slot.typed === '') return;
   change(slot, { busyUs: script.busyUs + ctx.monotonicUs() - slot.invokedAtUs });
-  host.tell(slot, answer, ctx);
+  host.answerConsole(slot, answer, ctx);
   slot.typed = '';
 }
 

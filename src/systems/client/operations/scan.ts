@@ -15,7 +15,7 @@ export type ScanSpec = OpSpec & ScanRange & { readonly op: 'scan' };
 export const SCAN_LIMIT_MAX = 10_240;
 
 const REQUEST_BYTES = 64;
-const TOLD_MAX = 12;
+const ROWS_SHOWN_MAX = 12;
 
 interface ScanWork {
   /** The start of the encoded, half-open range that is still to be read. */
@@ -43,7 +43,7 @@ export const scan: OperationKind = {
     if (limit > SCAN_LIMIT_MAX) {
       fail(slot, ['failure.scan-too-long', limit, SCAN_LIMIT_MAX], host, ctx);
     } else {
-      goOn(slot, host, ctx);
+      scanNextRegion(slot, host, ctx);
     }
   },
 
@@ -57,7 +57,7 @@ export const scan: OperationKind = {
       ? { startKey: work.startKey, endKey: startKey }
       : { startKey: endKey === '' ? work.endKey : endKey, endKey: work.endKey };
     slot.work = { ...next, rows, regions: work.regions + 1 };
-    goOn(slot, host, ctx);
+    scanNextRegion(slot, host, ctx);
   },
 
   onGaveUp(slot: Slot, _call: Call, error: ClientFailure, host: OperationHost, ctx: ActorContext): void {
@@ -65,7 +65,7 @@ export const scan: OperationKind = {
   },
 };
 
-function goOn(slot: Slot, host: OperationHost, ctx: ActorContext): void {
+function scanNextRegion(slot: Slot, host: OperationHost, ctx: ActorContext): void {
   const { limit, reverse, keyOnly } = specOf(slot);
   const { startKey, endKey, rows, regions } = workOf(slot);
   if (rows.length >= limit || startKey >= endKey) {
@@ -75,7 +75,7 @@ function goOn(slot: Slot, host: OperationHost, ctx: ActorContext): void {
     const values = keyOnly ? [] : rows.map(({ value }) => value);
     const seen = { keys, values, regionCount: regions, latencyUs };
     ctx.trace({ kind: 'client.scanned', client: host.process, request, ...seen });
-    host.tell(slot, rowsAnswer(rows, keyOnly, regions), ctx);
+    host.answerConsole(slot, rowsAnswer(rows, keyOnly, regions), ctx);
     host.end(slot, 'acked', ctx);
     return;
   }
@@ -89,7 +89,7 @@ function goOn(slot: Slot, host: OperationHost, ctx: ActorContext): void {
 function fail(slot: Slot, error: ClientFailure, host: OperationHost, ctx: ActorContext): void {
   const { request } = slot;
   ctx.trace({ kind: 'client.scan-failed', client: host.process, request, error });
-  host.tell(slot, ['answer.failed', error], ctx);
+  host.answerConsole(slot, ['answer.failed', error], ctx);
   host.end(slot, 'failed', ctx);
 }
 
@@ -102,9 +102,9 @@ function justBelow(bound: string): string {
 
 function rowsAnswer(rows: readonly ScannedRow[], keyOnly: boolean, regions: number): Answered {
   const returned = rows
-    .slice(0, TOLD_MAX)
+    .slice(0, ROWS_SHOWN_MAX)
     .map(({ key, value }): RowStatement => (keyOnly ? ['row.key', key] : ['row.pair', key, value]));
-  return ['answer.scanned', rows.length, regions, returned, Math.max(0, rows.length - TOLD_MAX)];
+  return ['answer.scanned', rows.length, regions, returned, Math.max(0, rows.length - ROWS_SHOWN_MAX)];
 }
 
 function specOf(slot: Slot): ScanSpec {

@@ -59,7 +59,7 @@ export const single: OperationKind = {
     slot.work = result;
     const { request } = slot;
     ctx.trace({ kind: 'client.acked', client: host.process, request, op, key, value: seen, ts, latencyUs });
-    host.tell(slot, op === 'get' ? readAnswer(seen, ts) : ['answer.written', ts], ctx);
+    host.answerConsole(slot, op === 'get' ? readAnswer(seen, ts) : ['answer.written', ts], ctx);
     host.end(slot, 'acked', ctx);
   },
 
@@ -68,7 +68,7 @@ export const single: OperationKind = {
     const { request } = slot;
     const how = slot.undetermined && op !== 'get' ? 'unknown' : 'failed';
     ctx.trace({ kind: `client.${how}`, client: host.process, request, op, key, error });
-    host.tell(slot, [`answer.${how}`, error], ctx);
+    host.answerConsole(slot, [`answer.${how}`, error], ctx);
     host.end(slot, how, ctx);
   },
 };

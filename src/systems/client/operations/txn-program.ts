@@ -141,10 +141,11 @@ function applyUpdates(
     const note = paddedValue(name, noteBytes);
     for (const key of keys) notes.set(key, note);
     const [payer = '', payee = ''] = keys;
-    const [has = null, gets = null] = [balances.get(payer), balances.get(payee)];
+    const [payerBalance = null, payeeBalance = null] = [balances.get(payer), balances.get(payee)];
     isSkipped = amount !== undefined;
-    if (amount === undefined || has === null || gets === null || has < amount) continue;
-    balances.set(payer, has - amount).set(payee, gets + amount);
+    if (amount === undefined || payerBalance === null || payeeBalance === null || payerBalance < amount)
+      continue;
+    balances.set(payer, payerBalance - amount).set(payee, payeeBalance + amount);
     isSkipped = false;
   }
   return { balances, notes, isSkipped };

@@ -7,7 +7,7 @@ import type { ConsoleAnswer } from '../../../model/words/clients.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
 import type { CallSpec } from '../../tikv-client/call.ts';
 import { renewBudget } from '../../tikv-client/txn/budget.ts';
-import type { Ending, TxnHost, TxnEvent, TxnPlan, TxnWrite } from '../../tikv-client/txn/host.ts';
+import type { TxnOutcome, TxnHost, TxnEvent, TxnPlan, TxnWrite } from '../../tikv-client/txn/host.ts';
 import { workOf } from '../../tikv-client/txn/send.ts';
 import { transaction } from '../../tikv-client/txn/transaction.ts';
 import { waitsForTs } from '../../tikv-client/txn/work.ts';
@@ -24,7 +24,7 @@ export const txn: OperationKind = {
   awaitedKey: (slot) => {
     const work = workOf(slot);
     const item = waitsForTs(work) ? undefined : work.items.find(({ state }) => state !== 'done');
-    return item?.obstacle?.lock.key ?? item?.key ?? null;
+    return item?.resolution?.lock.key ?? item?.key ?? null;
   },
   begin: (slot, host, ctx) => {
     const { request } = slot;
@@ -38,8 +38,8 @@ export const txn: OperationKind = {
     transaction.onAnswer(slot, call, answer, new WorkloadTxn(host), ctx),
   onGaveUp: (slot, call, error, host, ctx) =>
     transaction.onGaveUp(slot, call, error, new WorkloadTxn(host), ctx),
-  onScattered: (slot, call, range, host, ctx) =>
-    transaction.onScattered(slot, call, range, new WorkloadTxn(host), ctx),
+  onSpansRegions: (slot, call, range, host, ctx) =>
+    transaction.onSpansRegions(slot, call, range, new WorkloadTxn(host), ctx),
   onNoTs: (slot, error, host, ctx) => transaction.onNoTs(slot, error, new WorkloadTxn(host), ctx),
   onWake: (slot, host, ctx) => transaction.onWake(slot, new WorkloadTxn(host), ctx),
 };
@@ -102,7 +102,7 @@ class WorkloadTxn implements TxnHost {
     return this.host.background(slot, ctx);
   }
 
-  end(slot: Slot, how: Ending, ctx: ActorContext): void {
+  end(slot: Slot, how: TxnOutcome, ctx: ActorContext): void {
     const script = slot.isBackground ? null : scriptOf(slot);
     if (script !== null) {
       answerStatement(slot, ['answer.txn-committed', TS_ZERO, null], this.host, ctx);
@@ -182,8 +182,13 @@ class WorkloadTxn implements TxnHost {
       case 'conflict': {
         const { startTs, error, isRetried } = event;
         ctx.trace({ kind: 'txn.aborted', client, request, startTs, error });
-        const isAsked = error[0] === 'failure.rolled-back';
-        answerStatement(slot, isAsked ? ['answer.txn-rolled-back'] : ['answer.txn-failed', error], host, ctx);
+        const isUserRollback = error[0] === 'failure.rolled-back';
+        answerStatement(
+          slot,
+          isUserRollback ? ['answer.txn-rolled-back'] : ['answer.txn-failed', error],
+          host,
+          ctx,
+        );
         // An application retries after a conflict or a deadlock, so these count as aborts. A lock timeout counts as a failure.
         const how = abortReasonOf(error) === 'lockTimeout' ? 'failed' : 'aborted';
         ctx.report(isRetried ? { is: 'write-restarted', request } : { is: 'write-ended', request, how });

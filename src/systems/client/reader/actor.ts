@@ -26,7 +26,7 @@ import type { ClientOptions } from '../options.ts';
 import { ONE_OFF, Slot } from '../slot.ts';
 import type { OpSpec } from '../slot.ts';
 import { Oracle } from './oracle.ts';
-import { Tally } from './tally.ts';
+import { ReadStats } from './tally.ts';
 import { ReadsWorkload } from './workload.ts';
 import type { ReadSpec, ReadsSpec } from './workload.ts';
 import { RecentReads } from './recent.ts';
@@ -51,7 +51,7 @@ const POLL: Timer = { kind: 'client.poll' };
 /** The caller index under which a poll requests its timestamp. It belongs to no thread, and has no deadline. */
 const POLLER = -1;
 /** The recheck interval of a thread that waits for the run to be older than its staleness. `setReads` may end that wait early. */
-const LOOK_AGAIN_US = 50 * US_PER_MS;
+const RECHECK_US = 50 * US_PER_MS;
 
 /**
  * The client of one `reads` workload. Its reads are ordinary read-only transactions. It chooses their timestamp and their replica, and
@@ -59,7 +59,7 @@ const LOOK_AGAIN_US = 50 * US_PER_MS;
  */
 export class ReaderActor extends ClientActor {
   declare protected readonly options: ReaderOptions;
-  tally = new Tally();
+  tally = new ReadStats();
   recent = new RecentReads();
   oracle = new Oracle();
   private isPollingTso = false;
@@ -107,14 +107,14 @@ export class ReaderActor extends ClientActor {
 
   override timer(timer: Timer, ctx: ActorContext): void {
     // A wait for PD has no error of its own until the read is given up.
-    if (timer.kind === 'client.sweep') this.noteWaitForPd(ctx);
+    if (timer.kind === 'client.sweep') this.recordPdWait(ctx);
     if (timer.kind === POLL.kind) this.poll(ctx);
     else if (timer.kind === 'client.next' && this.reads.isTooEarly(ctx.monotonicUs()))
-      ctx.setTimer(LOOK_AGAIN_US, timer);
+      ctx.setTimer(RECHECK_US, timer);
     else super.timer(timer, ctx);
   }
 
-  protected override blank(run: number, nextRequest: number): ReaderActor {
+  protected override createEmpty(run: number, nextRequest: number): ReaderActor {
     return new ReaderActor(this.options, run, nextRequest);
   }
 
@@ -163,8 +163,8 @@ export class ReaderActor extends ClientActor {
    */
   override askTs(slot: Slot, ctx: ActorContext): void {
     const { oracle } = this;
-    const ts = readsPast(slot) ? oracle.staleTs(specOf(slot).policy, ctx.monotonicUs()) : null;
-    if (ts !== null && ts <= oracle.lastTso && oracle.hasHeard) this.startInPast(slot, ts, ctx);
+    const ts = isStaleRead(slot) ? oracle.staleTs(specOf(slot).policy, ctx.monotonicUs()) : null;
+    if (ts !== null && ts <= oracle.lastTso && oracle.hasReadState) this.startStaleRead(slot, ts, ctx);
     else super.askTs(slot, ctx);
   }
 
@@ -173,10 +173,10 @@ export class ReaderActor extends ClientActor {
     const slot = this.callerOf(caller);
     oracle.onTso(ts, ctx.monotonicUs());
     // The member that sent the timestamp is serving, so it will return the read state before the first route.
-    if (!oracle.hasHeard) this.askState(ctx);
+    if (!oracle.hasReadState) this.askState(ctx);
     if (caller === POLLER) this.isPollingTso = false;
-    else if (!readsPast(slot)) this.startAt(slot, ts, ctx);
-    else this.startInPast(slot, minTs(ts, oracle.staleTs(specOf(slot).policy, ctx.monotonicUs())), ctx);
+    else if (!isStaleRead(slot)) this.startAt(slot, ts, ctx);
+    else this.startStaleRead(slot, minTs(ts, oracle.staleTs(specOf(slot).policy, ctx.monotonicUs())), ctx);
   }
 
   private startAt(slot: Slot, ts: Ts, ctx: ActorContext): void {
@@ -185,7 +185,7 @@ export class ReaderActor extends ClientActor {
   }
 
   /** Starts a stale read. It backdates `startedUs` to when `ts` was current, because a transaction derives the time from those two. */
-  private startInPast(slot: Slot, ts: Ts, ctx: ActorContext): void {
+  private startStaleRead(slot: Slot, ts: Ts, ctx: ActorContext): void {
     const nowUs = ctx.monotonicUs();
     this.startAt(slot, ts, ctx);
     slot.work = { ...workOf(slot), startedUs: nowUs - this.oracle.ageUs(ts, nowUs) } satisfies TxnWork;
@@ -207,7 +207,7 @@ export class ReaderActor extends ClientActor {
     const attempt = this.attemptAfter(before, call, target, ctx);
     ctx.sometimes('read.no-replica-left', attempt === null, region.id);
     call.tries = attempt && ({ region, attempts: [...before, attempt] } satisfies Tries);
-    const isOfPast = readsPast(this.callerOf(call.caller));
+    const isOfPast = isStaleRead(this.callerOf(call.caller));
     return attempt && { store: attempt.store, fields: { mode: attempt.mode, isOfPast } };
   }
 
@@ -224,7 +224,7 @@ export class ReaderActor extends ClientActor {
   ): Attempt | null {
     const slot = this.callerOf(call.caller);
     const { policy, pinned } = specOf(slot);
-    if (pinned !== 0) return { store: pinned, mode: readsPast(slot) ? 'stale' : 'replica' };
+    if (pinned !== 0) return { store: pinned, mode: isStaleRead(slot) ? 'stale' : 'replica' };
     // A stale read that met a lock retries on the leader (client-go: txnkv/txnsnapshot/snapshot.go, DisableStaleReadMeetLock).
     const hasMetLock = (workOf(slot) as ReadWork).locked?.includes((call.spec.body as KvGet).key) === true;
     const candidates = this.tikv.stores.candidates(
@@ -242,7 +242,7 @@ export class ReaderActor extends ClientActor {
   }
 
   override onRetry(call: Call, failure: ClientFailure, ctx: ActorContext): void {
-    this.note(this.callerOf(call.caller), failure, ctx);
+    this.recordFailure(this.callerOf(call.caller), failure, ctx);
     if (failure[1] === 'DataIsNotReady') this.recent.update(call.caller, { refusedBy: call.store });
     const tries = call.tries as Tries | null;
     if (tries !== null)
@@ -268,19 +268,19 @@ export class ReaderActor extends ClientActor {
     const slot = this.callerOf(call.caller);
     const { way, value } = answer as KvGetResponse;
     if (way === undefined) {
-      this.onObstacle(slot, call, answer as KvGetResponse, ctx);
+      this.onKeyErrorOrLockResponse(slot, call, answer as KvGetResponse, ctx);
       return;
     }
     const { store, region } = call;
     const { key, ts: readTs } = call.spec.body as KvGet;
-    const isOfPast = readsPast(slot);
-    const failure = isOfPast && ruleOn(this.rules, 'R-STALE-GC') ? this.whyNotVisible(readTs, ctx) : null;
+    const isOfPast = isStaleRead(slot);
+    const failure = isOfPast && ruleOn(this.rules, 'R-STALE-GC') ? this.checkVisibility(readTs, ctx) : null;
     if (failure !== null) {
       this.onGaveUp(call, failure, ctx);
       return;
     }
     ctx.trace({ kind: 'read.served', reader: this.process, store, region, key, way, readTs, isOfPast });
-    this.tell(slot, ['answer.served', readableValue(key, value), readTs, store, way], ctx);
+    this.answerConsole(slot, ['answer.served', readableValue(key, value), readTs, store, way], ctx);
     if (slot.owner !== ONE_OFF) {
       this.recent.update(slot.index, { key, region, store, way, bytes: answer.bytes });
       this.tally.served[way]++;
@@ -290,14 +290,14 @@ export class ReaderActor extends ClientActor {
   }
 
   /** Handles a response without a value: a key error, or the response to a call that resolves a lock. */
-  private onObstacle(slot: Slot, call: Call, answer: KvGetResponse, ctx: ActorContext): void {
+  private onKeyErrorOrLockResponse(slot: Slot, call: Call, answer: KvGetResponse, ctx: ActorContext): void {
     const { keyError } = answer;
-    this.note(
+    this.recordFailure(
       slot,
       keyError?.type === 'GCTooEarly' ? ['failure.gc-too-early', keyError.safePoint] : LOCKED,
       ctx,
     );
-    if (keyError?.type === 'KeyIsLocked' && readsPast(slot)) {
+    if (keyError?.type === 'KeyIsLocked' && isStaleRead(slot)) {
       ctx.sometimes('read.stale-read-meets-lock', true, call.region);
       const work: ReadWork = workOf(slot);
       slot.work = { ...work, locked: [...new Set(work.locked).add(keyError.lock.key)] } satisfies ReadWork;
@@ -305,27 +305,27 @@ export class ReaderActor extends ClientActor {
     super.onAnswered(call, answer, ctx);
   }
 
-  private whyNotVisible(ts: Ts, ctx: ActorContext): ClientFailure | null {
-    const failure = this.oracle.whyNotVisible(ts, this.options.config.reads.gcNoticeUs, ctx.monotonicUs());
+  private checkVisibility(ts: Ts, ctx: ActorContext): ClientFailure | null {
+    const failure = this.oracle.checkVisibility(ts, this.options.config.reads.gcNoticeUs, ctx.monotonicUs());
     ctx.sometimes('read.below-safe-point', failure?.[0] === 'failure.gc-too-early');
     ctx.sometimes('read.safe-point-unknown', failure?.[0] === 'failure.safe-point-unknown');
     return failure;
   }
 
   override onGaveUp(call: Call, error: ClientFailure, ctx: ActorContext): void {
-    this.note(this.callerOf(call.caller), error, ctx);
+    this.recordFailure(this.callerOf(call.caller), error, ctx);
     super.onGaveUp(call, error, ctx);
   }
 
   override onNoTs(caller: number, ctx: ActorContext): void {
-    this.note(this.callerOf(caller), ['failure.no-timestamp'], ctx);
+    this.recordFailure(this.callerOf(caller), ['failure.no-timestamp'], ctx);
     super.onNoTs(caller, ctx);
   }
 
   override end(slot: Slot, how: Ending, ctx: ActorContext): void {
     const nowUs = ctx.monotonicUs();
     if (slot.owner === ONE_OFF) {
-      if (how !== 'acked') this.tell(slot, ['answer.failed', this.failure], ctx);
+      if (how !== 'acked') this.answerConsole(slot, ['answer.failed', this.failure], ctx);
     } else if (how === 'acked') {
       const ageUs = nowUs - workOf(slot).startedUs;
       this.tally.onAnswered(nowUs - slot.invokedAtUs, ageUs, nowUs);
@@ -337,17 +337,17 @@ export class ReaderActor extends ClientActor {
     super.end(slot, how, ctx);
   }
 
-  private note(slot: Slot, failure: ClientFailure, ctx: ActorContext): void {
+  private recordFailure(slot: Slot, failure: ClientFailure, ctx: ActorContext): void {
     this.failure = failure;
     this.recent.update(slot.index, { trouble: failure });
     if (slot.owner !== ONE_OFF) this.tally.onFailure(failure, ctx.monotonicUs());
   }
 
-  private noteWaitForPd(ctx: ActorContext): void {
+  private recordPdWait(ctx: ActorContext): void {
     const lateUs = ctx.monotonicUs() - pdTimeoutUs(this.client) / 2;
     const waits = (slot: Slot) => slot.invokedAtUs < lateUs && workOf(slot).phase === 'start-ts';
     const slot = this.slots.busy().find(waits);
-    if (slot !== undefined) this.note(slot, ['failure.no-timestamp'], ctx);
+    if (slot !== undefined) this.recordFailure(slot, ['failure.no-timestamp'], ctx);
   }
 }
 
@@ -356,6 +356,6 @@ function specOf(slot: Slot): ReadSpec {
 }
 
 /** True if the slot runs a stale read. False for a finished thread that requests its workload's final timestamp. */
-function readsPast(slot: Slot): boolean {
+function isStaleRead(slot: Slot): boolean {
   return slot.busy && specOf(slot).isOfPast === true;
 }

@@ -19,7 +19,7 @@ export class Oracle {
   /** The time at which the reader sent the newest poll that PD has answered. */
   private askedUs: number | null = null;
 
-  get hasHeard(): boolean {
+  get hasReadState(): boolean {
     return this.askedUs !== null;
   }
 
@@ -52,7 +52,7 @@ export class Oracle {
   }
 
   /** Returns the reason why a read at `ts` cannot be trusted, or null if it can (client-go: tikv/kv.go, CheckVisibility). */
-  whyNotVisible(ts: Ts, noticeUs: number, nowUs: number): ClientFailure | null {
+  checkVisibility(ts: Ts, noticeUs: number, nowUs: number): ClientFailure | null {
     if (nowUs > this.trustedUntil(noticeUs)) return ['failure.safe-point-unknown'];
     return ts < this.gcSafePoint ? ['failure.gc-too-early', this.gcSafePoint] : null;
   }

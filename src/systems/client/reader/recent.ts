@@ -8,14 +8,14 @@ export class RecentReads {
   /** The finished reads, oldest first. The array is replaced, never mutated. */
   ended: readonly ReadRow[] = [];
   /** The reads in progress by slot, oldest first. */
-  private underWay = new Map<number, ReadRow>();
+  private inProgress = new Map<number, ReadRow>();
 
   get oldestOpen(): ReadRow | null {
-    return this.underWay.values().next().value ?? null;
+    return this.inProgress.values().next().value ?? null;
   }
 
   begin(slot: number, at: number, key: string, isOfPast: boolean): void {
-    this.underWay.set(slot, {
+    this.inProgress.set(slot, {
       ...{ at, stampedAt: null, until: null, key, region: 0, store: 0, refusedBy: 0, isOfPast },
       ...{ way: null, bytes: 0, ageUs: 0, trouble: null },
     });
@@ -23,20 +23,20 @@ export class RecentReads {
 
   /** Updates the read in a slot. Does nothing if the slot has no read of the workload. */
   update(slot: number, change: Partial<ReadRow>): void {
-    const read = this.underWay.get(slot);
-    if (read !== undefined) this.underWay.set(slot, { ...read, ...change });
+    const read = this.inProgress.get(slot);
+    if (read !== undefined) this.inProgress.set(slot, { ...read, ...change });
   }
 
   end(slot: number, ending: Pick<ReadRow, 'until' | 'ageUs' | 'trouble'>): void {
-    const read = this.underWay.get(slot);
-    this.underWay.delete(slot);
+    const read = this.inProgress.get(slot);
+    this.inProgress.delete(slot);
     if (read !== undefined) this.ended = [...this.ended.slice(1 - ENDED_KEPT), { ...read, ...ending }];
   }
 
   clone(): RecentReads {
     const copy = new RecentReads();
     copy.ended = this.ended;
-    copy.underWay = new Map(this.underWay);
+    copy.inProgress = new Map(this.inProgress);
     return copy;
   }
 }

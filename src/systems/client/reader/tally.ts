@@ -3,22 +3,22 @@ import type { ReadMethod } from '../../../model/reads.ts';
 import type { ClientFailure } from '../../../model/words/clients.ts';
 
 /** A period in which a reader had outstanding reads and none succeeded. */
-export interface Silence {
+export interface Outage {
   readonly sinceUs: number;
   readonly lengthUs: number;
   /** The error that accounts for most of the period, or null if the reader only waited for a store. */
   readonly cause: ClientFailure | null;
 }
 
-/** A {@link Silence} that has not ended. Each error is charged with the time since the previous error. Immutable. */
-interface OpenSilence {
+/** A {@link Outage} that has not ended. Each error is charged with the time since the previous error. Immutable. */
+interface OpenOutage {
   readonly sinceUs: number;
-  readonly troubledUs: number;
-  readonly blamed: readonly { readonly cause: ClientFailure; readonly us: number }[];
+  readonly lastErrorUs: number;
+  readonly timeByCause: readonly { readonly cause: ClientFailure; readonly us: number }[];
 }
 
 /** The statistics of a workload's reads. They survive a crash of the reader, as the application's own metrics would. */
-export class Tally {
+export class ReadStats {
   issued = 0;
   failed = 0;
   /** The error of the most recent failed read. */
@@ -28,8 +28,8 @@ export class Tally {
   staleness = new QuantileSketch();
   served: Record<ReadMethod, number> = { lease: 0, readIndex: 0, follower: 0, stale: 0 };
   fallbacks = 0;
-  private longest: Silence = { sinceUs: 0, lengthUs: 0, cause: null };
-  private open: OpenSilence | null = null;
+  private longest: Outage = { sinceUs: 0, lengthUs: 0, cause: null };
+  private open: OpenOutage | null = null;
 
   get answered(): number {
     return this.latency.count;
@@ -40,33 +40,33 @@ export class Tally {
   }
 
   /** The start of the current period without a successful read, or null if there is no such period. */
-  get silentSinceUs(): number | null {
+  get outageSinceUs(): number | null {
     return this.open?.sinceUs ?? null;
   }
 
   onIssued(nowUs: number): void {
     this.issued++;
-    this.open ??= silenceFrom(nowUs);
+    this.open ??= outageFrom(nowUs);
   }
 
   onFailure(cause: ClientFailure, nowUs: number): void {
     if (this.open === null) return;
-    const { sinceUs, troubledUs, blamed } = this.open;
-    const same = blamed.find((each) => nameOf(each.cause) === nameOf(cause));
-    const us = (same?.us ?? 0) + nowUs - troubledUs;
+    const { sinceUs, lastErrorUs, timeByCause } = this.open;
+    const same = timeByCause.find((each) => nameOf(each.cause) === nameOf(cause));
+    const us = (same?.us ?? 0) + nowUs - lastErrorUs;
     this.open = {
       sinceUs,
-      troubledUs: nowUs,
-      blamed: [...blamed.filter((each) => each !== same), { cause, us }],
+      lastErrorUs: nowUs,
+      timeByCause: [...timeByCause.filter((each) => each !== same), { cause, us }],
     };
   }
 
   onAnswered(latencyUs: number, stalenessUs: number, nowUs: number): void {
-    this.longest = this.longestSilence(nowUs);
+    this.longest = this.longestOutage(nowUs);
     this.latency.add(latencyUs);
     this.latencySumUs += latencyUs;
     this.staleness.add(stalenessUs);
-    this.open = this.waiting > 0 ? silenceFrom(nowUs) : null;
+    this.open = this.waiting > 0 ? outageFrom(nowUs) : null;
   }
 
   onFailed(cause: ClientFailure, nowUs: number): void {
@@ -79,20 +79,20 @@ export class Tally {
    * Returns the current period without a successful read, or null. It grows only while a read is outstanding, since a reader that sends no
    * reads misses nothing.
    */
-  presentSilence(nowUs: number): Silence | null {
+  currentOutage(nowUs: number): Outage | null {
     if (this.open === null) return null;
-    const { sinceUs, troubledUs, blamed } = this.open;
-    const lengthUs = (this.waiting > 0 ? nowUs : troubledUs) - sinceUs;
-    return { sinceUs, lengthUs, cause: blamed.toSorted((a, b) => b.us - a.us)[0]?.cause ?? null };
+    const { sinceUs, lastErrorUs, timeByCause } = this.open;
+    const lengthUs = (this.waiting > 0 ? nowUs : lastErrorUs) - sinceUs;
+    return { sinceUs, lengthUs, cause: timeByCause.toSorted((a, b) => b.us - a.us)[0]?.cause ?? null };
   }
 
-  longestSilence(nowUs: number): Silence {
-    const present = this.presentSilence(nowUs);
+  longestOutage(nowUs: number): Outage {
+    const present = this.currentOutage(nowUs);
     return present !== null && present.lengthUs > this.longest.lengthUs ? present : this.longest;
   }
 
-  clone(): Tally {
-    const copy = Object.assign(new Tally(), this);
+  clone(): ReadStats {
+    const copy = Object.assign(new ReadStats(), this);
     copy.latency = this.latency.clone();
     copy.staleness = this.staleness.clone();
     copy.served = { ...this.served };
@@ -100,18 +100,18 @@ export class Tally {
   }
 
   /** Returns the statistics after a crash, in which the outstanding reads count as failed. */
-  afterCrash(): Tally {
+  afterCrash(): ReadStats {
     const next = this.clone();
     if (this.waiting > 0) next.lastFailure = ['failure.cancelled'];
     next.failed += this.waiting;
-    next.longest = next.longestSilence(0);
+    next.longest = next.longestOutage(0);
     next.open = null;
     return next;
   }
 }
 
-function silenceFrom(nowUs: number): OpenSilence {
-  return { sinceUs: nowUs, troubledUs: nowUs, blamed: [] };
+function outageFrom(nowUs: number): OpenOutage {
+  return { sinceUs: nowUs, lastErrorUs: nowUs, timeByCause: [] };
 }
 
 /** Returns the name of an error, without the timestamps and Regions that differ each time. */

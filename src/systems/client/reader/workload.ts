@@ -5,7 +5,7 @@ import type { ReadPolicy } from '../../../model/reads.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
 import type { TxnSpec } from '../operations/txn-program.ts';
 import { DONE, Workload } from '../workload.ts';
-import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
+import type { ThreadStep, WorkloadBase, WorkloadContext } from '../workload.ts';
 import { accountKey } from '../workloads/bank.ts';
 
 /** The spec of a `reads` workload, including the range of bank accounts that it reads. */
@@ -35,7 +35,7 @@ export class ReadsWorkload extends Workload {
 
   constructor(
     private spec: ReadsSpec,
-    place: WorkloadPlace,
+    place: WorkloadContext,
   ) {
     super(spec, place);
   }
@@ -54,7 +54,7 @@ export class ReadsWorkload extends Workload {
     this.spec = { ...this.spec, ...policy };
   }
 
-  override get spread(): boolean {
+  override get staggersStart(): boolean {
     return this.spec.stalenessUs > 0;
   }
 
@@ -64,7 +64,7 @@ export class ReadsWorkload extends Workload {
   }
 
   /** Returns a read of consecutive accounts. It starts at a random one, and wraps around at the end of the workload's range. */
-  next(_thread: number, _made: number, nowUs: number, rng: () => Rng): Move {
+  next(_thread: number, _made: number, nowUs: number, rng: () => Rng): ThreadStep {
     const { firstAccount, accounts, keys, endAtUs } = this.spec;
     if (this.isOver(endAtUs, nowUs)) return DONE;
     const from = keys === 0 ? 0 : rng().below(accounts);
@@ -94,7 +94,7 @@ export class ReadsWorkload extends Workload {
     return super.nextDueUs(dueUs, nowUs, rng);
   }
 
-  protected fresh(place: WorkloadPlace): Workload {
+  protected fresh(place: WorkloadContext): Workload {
     return new ReadsWorkload(this.spec, place);
   }
 }

@@ -3,7 +3,7 @@ import { APPEND_LIST_TABLE_ID, recordKey } from '../../../model/record-key.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
 import type { TxnSpec } from '../operations/txn-program.ts';
 import { DONE, Workload } from '../workload.ts';
-import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
+import type { ThreadStep, WorkloadBase, WorkloadContext } from '../workload.ts';
 
 /** Jepsen's list-append test: each transaction reads some lists and appends to some. All such workloads share their lists. */
 export interface AppendSpec extends WorkloadBase {
@@ -30,7 +30,7 @@ export class AppendWorkload extends Workload {
   readonly total = 0;
   private readonly spec: AppendSpec;
 
-  constructor(spec: AppendSpec, place: WorkloadPlace) {
+  constructor(spec: AppendSpec, place: WorkloadContext) {
     super(spec, place);
     this.spec = spec;
   }
@@ -39,14 +39,14 @@ export class AppendWorkload extends Workload {
     return ['workload.append', this.threads, this.spec.lists];
   }
 
-  next(_thread: number, _made: number, nowUs: number, rng: () => Rng): Move {
+  next(_thread: number, _made: number, nowUs: number, rng: () => Rng): ThreadStep {
     const { spec } = this;
     if (this.isOver(spec.endAtUs, nowUs)) return DONE;
-    const chance = rng();
+    const random = rng();
     const rotations = Math.floor(this.issued / spec.rotateAfter);
-    const steps = Array.from({ length: 1 + chance.below(spec.steps) }, () => ({
-      key: recordKey(APPEND_LIST_TABLE_ID, chance.below(spec.lists) * SPACING + rotations),
-      appends: chance.below(100) < spec.appendPercent,
+    const steps = Array.from({ length: 1 + random.below(spec.steps) }, () => ({
+      key: recordKey(APPEND_LIST_TABLE_ID, random.below(spec.lists) * SPACING + rotations),
+      appends: random.below(100) < spec.appendPercent,
     }));
     const appends = steps.filter((step) => step.appends).length;
     const op: TxnSpec = {
@@ -63,7 +63,7 @@ export class AppendWorkload extends Workload {
     return { type: 'op', op };
   }
 
-  protected fresh(place: WorkloadPlace): Workload {
+  protected fresh(place: WorkloadContext): Workload {
     return new AppendWorkload(this.spec, place);
   }
 }

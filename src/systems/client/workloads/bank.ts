@@ -7,8 +7,8 @@ import { paddedValue } from '../../../model/value.ts';
 import type { TxnPurpose } from '../../../model/words/clients.ts';
 import type { WorkloadStatement } from '../../../model/words/workloads.ts';
 import type { Program, TxnSpec } from '../operations/txn-program.ts';
-import { DONE, MEET, Workload } from '../workload.ts';
-import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
+import { DONE, BARRIER, Workload } from '../workload.ts';
+import type { ThreadStep, WorkloadBase, WorkloadContext } from '../workload.ts';
 
 /**
  * The bank workload: a table of `accounts` rows that start with the same balance. Each transaction either transfers money between two
@@ -40,7 +40,7 @@ export class BankWorkload extends Workload {
   readonly total = 0;
   private readonly spec: BankSpec;
 
-  constructor(spec: BankSpec, place: WorkloadPlace) {
+  constructor(spec: BankSpec, place: WorkloadContext) {
     super(spec, place);
     assert(spec.accounts >= 2, `workload ${spec.id} needs two accounts`);
     this.spec = spec;
@@ -51,19 +51,19 @@ export class BankWorkload extends Workload {
     return ['workload.bank', threads, accounts, 100 - sumPercent, sumPercent];
   }
 
-  next(thread: number, made: number, nowUs: number, rng: () => Rng): Move {
+  next(thread: number, opsStarted: number, nowUs: number, rng: () => Rng): ThreadStep {
     const { spec } = this;
     // Thread 0 opens the accounts, and the other threads wait for it.
-    if (thread === 0 && made === 0) return this.move(['bank.open'], allAccounts(spec), this.opening());
-    if (!this.released) return MEET;
+    if (thread === 0 && opsStarted === 0) return this.move(['bank.open'], allAccounts(spec), this.opening());
+    if (!this.released) return BARRIER;
     if (this.isOver(spec.endAtUs, nowUs)) return DONE;
-    const chance = rng();
-    if (chance.below(100) < spec.sumPercent)
+    const random = rng();
+    if (random.below(100) < spec.sumPercent)
       return this.move(['bank.add-up'], allAccounts(spec), { type: 'read' });
-    const from = chance.below(spec.accounts);
-    const to = (from + 1 + chance.below(spec.accounts - 1)) % spec.accounts;
-    const amount = 1 + chance.below(AMOUNT_MAX);
-    const note = paddedValue(`${thread}.${made}`, spec.noteBytes);
+    const from = random.below(spec.accounts);
+    const to = (from + 1 + random.below(spec.accounts - 1)) % spec.accounts;
+    const amount = 1 + random.below(AMOUNT_MAX);
+    const note = paddedValue(`${thread}.${opsStarted}`, spec.noteBytes);
     const { firstAccount = 0 } = spec;
     const pair = [firstAccount + from, firstAccount + to] as const;
     return this.move(['bank.move', amount, ...pair], pair.map(accountKey), {
@@ -81,11 +81,11 @@ export class BankWorkload extends Workload {
    * True for a configured thread until the accounts are open. They are opened under any load factor, since readers and named transactions
    * need them.
    */
-  protected override mustGoOn(thread: number): boolean {
+  protected override mustContinue(thread: number): boolean {
     return !this.released && thread < this.threads;
   }
 
-  protected fresh(place: WorkloadPlace): Workload {
+  protected fresh(place: WorkloadContext): Workload {
     return new BankWorkload(this.spec, place);
   }
 
@@ -93,7 +93,7 @@ export class BankWorkload extends Workload {
     return { type: 'open', balance: this.spec.balance, note: paddedValue('opened', this.spec.noteBytes) };
   }
 
-  private move(purpose: TxnPurpose, reads: readonly string[], program: Program): Move {
+  private move(purpose: TxnPurpose, reads: readonly string[], program: Program): ThreadStep {
     const { lockTtlMs, asyncCommit, keepAlive, onePc, mode } = this.spec;
     const op: TxnSpec = { op: 'txn', purpose, reads, program, lockTtlMs, asyncCommit, keepAlive, onePc };
     // A transfer is two statements, and the payer's runs first. So two transfers can deadlock.

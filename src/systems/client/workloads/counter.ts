@@ -2,8 +2,8 @@ import type { WorkloadStatement } from '../../../model/words/workloads.ts';
 import { assert } from '../../../base/assert.ts';
 import { keyOf, valueOf, VALUES_PER_RUN } from '../keys.ts';
 import type { SingleSpec } from '../operations/single.ts';
-import { DONE, MEET, Workload } from '../workload.ts';
-import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
+import { DONE, BARRIER, Workload } from '../workload.ts';
+import type { ThreadStep, WorkloadBase, WorkloadContext } from '../workload.ts';
 
 /**
  * The counter workload. For each of its keys, a thread puts v, at once puts v+1, and reads the key back. That gives two writes close
@@ -24,13 +24,13 @@ export interface CounterSpec extends WorkloadBase {
 export class CounterWorkload extends Workload {
   private readonly spec: CounterSpec;
 
-  constructor(spec: CounterSpec, place: WorkloadPlace) {
+  constructor(spec: CounterSpec, place: WorkloadContext) {
     super(spec, place);
     assert(spec.keys >= 1, `workload ${spec.id} needs keys`);
     this.spec = spec;
   }
 
-  override get meetingUs(): number {
+  override get barrierPauseUs(): number {
     return this.spec.pauseBetweenUs;
   }
 
@@ -43,44 +43,44 @@ export class CounterWorkload extends Workload {
     return ['workload.counter', threads, keys, readBack ? 1 : 0];
   }
 
-  next(thread: number, made: number): Move {
+  next(thread: number, opsStarted: number): ThreadStep {
     const { spec } = this;
-    if (thread >= this.threads) return this.countOn(thread, made);
-    if (made >= planned(spec)) return this.continued ? this.countOn(thread, made) : DONE;
+    if (thread >= this.threads) return this.nextExtraPut(thread, opsStarted);
+    if (opsStarted >= planned(spec)) return this.continued ? this.nextExtraPut(thread, opsStarted) : DONE;
     const phased = spec.pauseBetweenUs > 0;
-    if (phased && made === spec.keys && !this.released) return MEET;
+    if (phased && opsStarted === spec.keys && !this.released) return BARRIER;
     const perKey = (phased ? 1 : 2) + (spec.readBack ? 1 : 0);
-    const first = phased && made < spec.keys;
-    const rest = phased ? made - spec.keys : made;
-    const key = keyOf(this.place.firstThread + thread, first ? made : Math.floor(rest / perKey));
+    const first = phased && opsStarted < spec.keys;
+    const rest = phased ? opsStarted - spec.keys : opsStarted;
+    const key = keyOf(this.context.firstThread + thread, first ? opsStarted : Math.floor(rest / perKey));
     const step = (rest % perKey) + (phased ? 1 : 0);
     if (!first && step === 2) return move({ op: 'get', key, value: null });
-    const value = valueOf(key, this.place.run * 2 + (first || step === 0 ? 1 : 2), spec.valueBytes);
+    const value = valueOf(key, this.context.run * 2 + (first || step === 0 ? 1 : 2), spec.valueBytes);
     return move({ op: 'put', key, value });
   }
 
-  override get patient(): boolean {
+  override get retriesForever(): boolean {
     return true;
   }
 
   /** Returns the next put of an added thread, or of a thread past its plan. It writes increasing values to its keys in turn. */
-  private countOn(thread: number, made: number): Move {
-    const { spec, place } = this;
+  private nextExtraPut(thread: number, opsStarted: number): ThreadStep {
+    const { spec, context } = this;
     const { own, copy } = this.originOf(thread);
-    const key = keyOf(place.firstThread + own, copy * spec.keys + (made % spec.keys));
+    const key = keyOf(context.firstThread + own, copy * spec.keys + (opsStarted % spec.keys));
     return move({
       op: 'put',
       key,
-      value: valueOf(key, (place.run + 1) * VALUES_PER_RUN + made, spec.valueBytes),
+      value: valueOf(key, (context.run + 1) * VALUES_PER_RUN + opsStarted, spec.valueBytes),
     });
   }
 
-  protected fresh(place: WorkloadPlace): Workload {
+  protected fresh(place: WorkloadContext): Workload {
     return new CounterWorkload(this.spec, place);
   }
 }
 
-function move(op: SingleSpec): Move {
+function move(op: SingleSpec): ThreadStep {
   return { type: 'op', op };
 }
 

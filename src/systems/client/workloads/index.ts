@@ -1,4 +1,4 @@
-import type { Workload, WorkloadPlace } from '../workload.ts';
+import type { Workload, WorkloadContext } from '../workload.ts';
 import { AppendWorkload } from './append.ts';
 import type { AppendSpec } from './append.ts';
 import { BankWorkload } from './bank.ts';
@@ -30,7 +30,7 @@ export type WorkloadSpec =
   | JournalSpec;
 
 /** Creates the workload for a spec. Each kind of workload has its own file, and one case here. */
-export function makeWorkload(spec: WorkloadSpec, place: WorkloadPlace): Workload {
+export function makeWorkload(spec: WorkloadSpec, place: WorkloadContext): Workload {
   switch (spec.kind) {
     case 'append':
       return new AppendWorkload(spec, place);

@@ -11,7 +11,7 @@ import type { Ending } from '../operation.ts';
 import type { TxnSpec } from '../operations/txn-program.ts';
 import type { OpSpec } from '../slot.ts';
 import { DONE, Workload } from '../workload.ts';
-import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
+import type { ThreadStep, WorkloadBase, WorkloadContext } from '../workload.ts';
 
 /** The journal workload. It inserts, updates and deletes rows, using a schema that it reloads periodically, as a TiDB server does. */
 export interface JournalSpec extends WorkloadBase {
@@ -50,7 +50,7 @@ export class JournalWorkload extends Workload {
 
   constructor(
     private readonly spec: JournalSpec,
-    place: WorkloadPlace,
+    place: WorkloadContext,
   ) {
     super(spec, place);
     this.tables = place.tables ?? [];
@@ -63,25 +63,25 @@ export class JournalWorkload extends Workload {
       : ['workload.journal-of', this.threads, rows, tables.join(', ')];
   }
 
-  next(thread: number, made: number, nowUs: number, rng: () => Rng): Move {
+  next(thread: number, opsStarted: number, nowUs: number, rng: () => Rng): ThreadStep {
     const { spec, reloaded, ownTables } = this;
     this.reloaded = null;
     if (this.isOver(spec.endAtUs, nowUs)) return DONE;
-    const chance = rng();
-    const table = ownTables[chance.below(Math.max(1, ownTables.length))];
+    const random = rng();
+    const table = ownTables[random.below(Math.max(1, ownTables.length))];
     // A reload that takes longer than `reloadUs` must not keep the thread from writing.
     if (table === undefined || (nowUs >= this.reloadAtUs && reloaded !== 'up to date'))
       return this.reload(nowUs);
-    const handles = [...new Set([chance.below(spec.rows), chance.below(spec.rows)])].toSorted(
+    const handles = [...new Set([random.below(spec.rows), random.below(spec.rows)])].toSorted(
       (a, b) => a - b,
     );
-    const note = `${this.place.run}.${this.place.firstThread + thread}.${made}`;
+    const note = `${this.context.run}.${this.context.firstThread + thread}.${opsStarted}`;
     const rows = handles.map(() => ({
       value: encodeRow(
         table,
-        table.columns.map(({ type }) => (type === 'int' ? chance.below(AMOUNT_MAX) : note)),
+        table.columns.map(({ type }) => (type === 'int' ? random.below(AMOUNT_MAX) : note)),
       ),
-      deletes: chance.below(100) < spec.deletePercent,
+      deletes: random.below(100) < spec.deletePercent,
     }));
     const reads = handles.map((handle) => recordKey(table.id, handle));
     return this.move({
@@ -117,11 +117,11 @@ export class JournalWorkload extends Workload {
     return Object.assign(super.clone(), { tables, version, reloadAtUs, reloadedAtUs });
   }
 
-  protected override mustGoOn(): boolean {
+  protected override mustContinue(): boolean {
     return this.reloaded !== null;
   }
 
-  protected fresh(place: WorkloadPlace): Workload {
+  protected fresh(place: WorkloadContext): Workload {
     return new JournalWorkload(this.spec, place);
   }
 
@@ -130,7 +130,7 @@ export class JournalWorkload extends Workload {
     return tablesPassingFilter(this.spec.tables, this.tables).filter(({ id }) => id !== ACCOUNTS_TABLE.id);
   }
 
-  private reload(nowUs: number): Move {
+  private reload(nowUs: number): ThreadStep {
     this.reloadAtUs = Infinity;
     this.reloadedAtUs = nowUs;
     return this.move({
@@ -140,7 +140,7 @@ export class JournalWorkload extends Workload {
     });
   }
 
-  private move(what: Pick<TxnSpec, 'purpose' | 'reads' | 'program' | 'mode'>): Move {
+  private move(what: Pick<TxnSpec, 'purpose' | 'reads' | 'program' | 'mode'>): ThreadStep {
     const { lockTtlMs, asyncCommit, onePc } = this.spec;
     const op: TxnSpec = { op: 'txn', ...what, lockTtlMs, asyncCommit, onePc, keepAlive: false };
     return { type: 'op', op };

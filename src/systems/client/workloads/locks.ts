@@ -4,7 +4,7 @@ import type { Ending } from '../operation.ts';
 import type { CasResult, CasSpec } from '../operations/cas.ts';
 import type { SingleResult } from '../operations/single.ts';
 import { DONE, Workload } from '../workload.ts';
-import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
+import type { ThreadStep, WorkloadBase, WorkloadContext } from '../workload.ts';
 
 /**
  * The locks workload, in which threads compete for locks that are stored as keys. A compare-and-swap from free to the thread's name
@@ -32,7 +32,7 @@ interface LockView {
    * After a swap with an unknown outcome, the value that the lock has if the thread holds it; otherwise ''. The thread reads the lock to
    * find out.
    */
-  readonly unsure: string;
+  readonly unconfirmedValue: string;
 }
 
 export class LocksWorkload extends Workload {
@@ -41,7 +41,7 @@ export class LocksWorkload extends Workload {
   /** The view of each thread. It is absent until one of the thread's operations has an outcome. */
   private views = new Map<number, LockView>();
 
-  constructor(spec: LocksSpec, place: WorkloadPlace) {
+  constructor(spec: LocksSpec, place: WorkloadContext) {
     super(spec, place);
     this.spec = spec;
   }
@@ -51,14 +51,14 @@ export class LocksWorkload extends Workload {
     return ['workload.locks', threads, locks];
   }
 
-  next(thread: number, made: number, nowUs: number): Move {
+  next(thread: number, opsStarted: number, nowUs: number): ThreadStep {
     if (this.isOver(this.spec.endAtUs, nowUs)) return DONE;
-    const { lock, held, free, unsure } = this.viewOf(thread);
-    const key = keyOf(this.place.firstThread, lock);
-    if (unsure !== '') return { type: 'op', op: { op: 'get', ...{ key, value: null } } };
+    const { lock, held, free, unconfirmedValue } = this.viewOf(thread);
+    const key = keyOf(this.context.firstThread, lock);
+    if (unconfirmedValue !== '') return { type: 'op', op: { op: 'get', ...{ key, value: null } } };
     const swap: CasSpec =
       held === ''
-        ? { op: 'cas', key, expected: free, value: `thread ${thread}, ${this.place.run}.${made}` }
+        ? { op: 'cas', key, expected: free, value: `thread ${thread}, ${this.context.run}.${opsStarted}` }
         : { op: 'cas', key, expected: held, value: FREE };
     return { type: 'op', op: swap };
   }
@@ -66,17 +66,17 @@ export class LocksWorkload extends Workload {
   override onEnded(thread: number, op: CasSpec, how: Ending, result: object | null): void {
     const view = this.viewOf(thread);
     if (how === 'unknown') {
-      this.views.set(thread, { ...view, unsure: op.value === FREE ? view.held : op.value });
+      this.views.set(thread, { ...view, unconfirmedValue: op.value === FREE ? view.held : op.value });
       return;
     }
     if (how !== 'acked' || result === null) return;
-    if (view.unsure !== '') {
+    if (view.unconfirmedValue !== '') {
       const { value } = result as SingleResult;
-      const mine = value === view.unsure;
+      const mine = value === view.unconfirmedValue;
       this.views.set(thread, {
         ...view,
-        unsure: '',
-        held: mine ? view.unsure : '',
+        unconfirmedValue: '',
+        held: mine ? view.unconfirmedValue : '',
         free: freeOf(value),
       });
       return;
@@ -94,17 +94,19 @@ export class LocksWorkload extends Workload {
   }
 
   /** True if the thread holds or may hold its lock, which it must release before it stops. */
-  protected override mustGoOn(thread: number): boolean {
-    const { held, unsure } = this.viewOf(thread);
-    return held !== '' || unsure !== '';
+  protected override mustContinue(thread: number): boolean {
+    const { held, unconfirmedValue } = this.viewOf(thread);
+    return held !== '' || unconfirmedValue !== '';
   }
 
-  protected fresh(place: WorkloadPlace): Workload {
+  protected fresh(place: WorkloadContext): Workload {
     return new LocksWorkload(this.spec, place);
   }
 
   private viewOf(thread: number): LockView {
-    return this.views.get(thread) ?? { lock: thread % this.spec.locks, held: '', free: null, unsure: '' };
+    return (
+      this.views.get(thread) ?? { lock: thread % this.spec.locks, held: '', free: null, unconfirmedValue: '' }
+    );
   }
 }
 

@@ -4,7 +4,7 @@ import type { Rng } from '../../../base/rng.ts';
 import { keyOf, valueOf, VALUES_PER_RUN } from '../keys.ts';
 import type { SingleSpec } from '../operations/single.ts';
 import { DONE, Workload } from '../workload.ts';
-import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
+import type { ThreadStep, WorkloadBase, WorkloadContext } from '../workload.ts';
 
 /**
  * The mixed workload. Operations arrive at random at each thread, and an arrival that finds its thread busy waits. The `keys` are divided
@@ -25,7 +25,7 @@ export class MixedWorkload extends Workload {
   readonly total = 0;
   private readonly spec: MixedSpec;
 
-  constructor(spec: MixedSpec, place: WorkloadPlace) {
+  constructor(spec: MixedSpec, place: WorkloadContext) {
     super(spec, place);
     assert(spec.keys >= 1, `workload ${spec.id} needs keys`);
     this.spec = spec;
@@ -37,17 +37,17 @@ export class MixedWorkload extends Workload {
     return ['workload.mixed', threads, keys, puts, deletePercent, readPercent];
   }
 
-  next(thread: number, made: number, nowUs: number, rng: () => Rng): Move {
-    const { spec, place } = this;
+  next(thread: number, opsStarted: number, nowUs: number, rng: () => Rng): ThreadStep {
+    const { spec, context } = this;
     const { own, copy } = this.originOf(thread);
     const keys = Math.floor((spec.keys - own + spec.threads - 1) / spec.threads);
     if (keys <= 0 || this.isOver(spec.endAtUs, nowUs)) return DONE;
-    const chance = rng();
-    const key = keyOf(place.firstThread + own, copy * keys + chance.below(keys));
-    const draw = chance.below(100);
+    const random = rng();
+    const key = keyOf(context.firstThread + own, copy * keys + random.below(keys));
+    const draw = random.below(100);
     if (draw < spec.readPercent) return move({ op: 'get', key, value: null });
     if (draw < spec.readPercent + spec.deletePercent) return move({ op: 'delete', key, value: null });
-    const value = valueOf(key, place.run * VALUES_PER_RUN + made + 1, spec.valueBytes);
+    const value = valueOf(key, context.run * VALUES_PER_RUN + opsStarted + 1, spec.valueBytes);
     return move({ op: 'put', key, value });
   }
 
@@ -55,15 +55,15 @@ export class MixedWorkload extends Workload {
     return true;
   }
 
-  override get spread(): boolean {
+  override get staggersStart(): boolean {
     return true;
   }
 
-  protected fresh(place: WorkloadPlace): Workload {
+  protected fresh(place: WorkloadContext): Workload {
     return new MixedWorkload(this.spec, place);
   }
 }
 
-function move(op: SingleSpec): Move {
+function move(op: SingleSpec): ThreadStep {
   return { type: 'op', op };
 }

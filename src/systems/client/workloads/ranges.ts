@@ -4,7 +4,7 @@ import type { WorkloadStatement } from '../../../model/words/workloads.ts';
 import { valueOf, VALUES_PER_RUN } from '../keys.ts';
 import type { SingleSpec } from '../operations/single.ts';
 import { DONE, Workload } from '../workload.ts';
-import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
+import type { ThreadStep, WorkloadBase, WorkloadContext } from '../workload.ts';
 
 /** The ranges workload. Operations arrive at random, and choose a key range by its weights. Each thread has one key in each range. */
 export interface RangesSpec extends WorkloadBase {
@@ -21,7 +21,7 @@ export class RangesWorkload extends Workload {
   private readonly spec: RangesSpec;
   private readonly weight: number;
 
-  constructor(spec: RangesSpec, place: WorkloadPlace) {
+  constructor(spec: RangesSpec, place: WorkloadContext) {
     super(spec, place);
     this.spec = spec;
     this.weight = spec.ranges.reduce((sum, { puts, gets }) => sum + puts + gets, 0);
@@ -31,17 +31,17 @@ export class RangesWorkload extends Workload {
     return ['workload.ranges', this.spec.threads, this.spec.ranges.length];
   }
 
-  next(thread: number, made: number, nowUs: number, rng: () => Rng): Move {
-    const { spec, place } = this;
+  next(thread: number, opsStarted: number, nowUs: number, rng: () => Rng): ThreadStep {
+    const { spec, context } = this;
     if (this.isOver(spec.endAtUs, nowUs)) return DONE;
     let draw = rng().below(this.weight);
     for (const { from, puts, gets } of spec.ranges) {
       if (draw < puts + gets) {
         // `!` is the first visible character, so the key sorts before any longer boundary that begins with `from`.
         const { own, copy } = this.originOf(thread);
-        const key = `${from}!${place.firstThread + own}${copy === 0 ? '' : `.${copy}`}`;
+        const key = `${from}!${context.firstThread + own}${copy === 0 ? '' : `.${copy}`}`;
         const value =
-          draw < gets ? null : valueOf(key, place.run * VALUES_PER_RUN + made + 1, spec.valueBytes);
+          draw < gets ? null : valueOf(key, context.run * VALUES_PER_RUN + opsStarted + 1, spec.valueBytes);
         const op: SingleSpec = { op: value === null ? 'get' : 'put', key, value };
         return { type: 'op', op };
       }
@@ -54,11 +54,11 @@ export class RangesWorkload extends Workload {
     return true;
   }
 
-  override get spread(): boolean {
+  override get staggersStart(): boolean {
     return true;
   }
 
-  protected fresh(place: WorkloadPlace): Workload {
+  protected fresh(place: WorkloadContext): Workload {
     return new RangesWorkload(this.spec, place);
   }
 }

@@ -21,8 +21,8 @@ function run(mix: YcsbSpec['mix']): { load: SingleSpec[]; ops: SingleSpec[] } {
   const rng = Rng.fromSeed(11);
   const load: SingleSpec[] = [];
   const ops: SingleSpec[] = [];
-  for (let made = 0; ;) {
-    const move = subject.next(0, made, 0, () => rng);
+  for (let opsStarted = 0; ;) {
+    const move = subject.next(0, opsStarted, 0, () => rng);
     if (move.type === 'done') return { load, ops };
     if (move.type === 'meet') {
       subject.released = true;
@@ -30,7 +30,7 @@ function run(mix: YcsbSpec['mix']): { load: SingleSpec[]; ops: SingleSpec[] } {
     }
     const op = move.op as SingleSpec;
     (subject.released ? ops : load).push(op);
-    made++;
+    opsStarted++;
     subject.onEnded(0, op, 'acked');
   }
 }
@@ -114,7 +114,7 @@ describe('YCSB', () => {
     const values = [...load, ...ops].flatMap(({ value }) => (value === null ? [] : [value]));
     expect(new Set(values).size).toBe(values.length);
     const again = workload('f')
-      .anew(1)
+      .afterRestart(1)
       .next(0, 0, 0, () => Rng.fromSeed(1));
     expect(again.type === 'op' && !values.includes((again.op as SingleSpec).value ?? '')).toBe(true);
   });

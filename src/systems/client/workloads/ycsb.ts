@@ -7,8 +7,8 @@ import { valueOf } from '../keys.ts';
 import type { Ending } from '../operation.ts';
 import type { SingleSpec } from '../operations/single.ts';
 import type { OpSpec } from '../slot.ts';
-import { DONE, MEET, Workload } from '../workload.ts';
-import type { Move, WorkloadBase, WorkloadPlace } from '../workload.ts';
+import { DONE, BARRIER, Workload } from '../workload.ts';
+import type { ThreadStep, WorkloadBase, WorkloadContext } from '../workload.ts';
 import { hashOf, ScrambledZipfian, SkewedLatest } from '../zipf.ts';
 
 /** YCSB's core workloads over one table of records (`CoreWorkload` in github.com/brianfrankcooper/YCSB). */
@@ -40,29 +40,29 @@ const WRITERS_PER_COPY = 100_000;
 type Step = 'load' | 'run' | { readonly write: string };
 
 /** The popularity distributions. They are computed once from the spec and never change, so clones share them. */
-interface Tables {
+interface Distributions {
   readonly zipfian: ScrambledZipfian;
   readonly latest: SkewedLatest | null;
 }
 
 export class YcsbWorkload extends Workload {
   private readonly spec: YcsbSpec;
-  private readonly tables: Tables;
+  private readonly distributions: Distributions;
   private steps: Record<number, Step> = {};
   /** The number of records that exist or are being inserted. */
   private inserted: number;
   /** The number of records that readers may assume to exist. */
-  private known: number;
+  private readable: number;
   /** The number of operations begun after the load phase. */
   private begun = 0;
 
-  constructor(spec: YcsbSpec, place: WorkloadPlace, tables: Tables = tablesOf(spec)) {
+  constructor(spec: YcsbSpec, place: WorkloadContext, tables: Distributions = tablesOf(spec)) {
     super(spec, place);
     assert(spec.records >= 1, `workload ${spec.id} needs records`);
     this.spec = spec;
-    this.tables = tables;
+    this.distributions = tables;
     this.inserted = spec.records;
-    this.known = spec.records;
+    this.readable = spec.records;
   }
 
   get total(): number {
@@ -79,42 +79,42 @@ export class YcsbWorkload extends Workload {
     return ['workload.ycsb', mix, threads, records, targetOpsPerS];
   }
 
-  next(thread: number, made: number, nowUs: number, rng: () => Rng): Move {
+  next(thread: number, opsStarted: number, nowUs: number, rng: () => Rng): ThreadStep {
     const { spec } = this;
     const step = this.steps[thread] ?? (thread < spec.threads ? 'load' : 'run');
     if (step === 'load') {
-      const record = thread + made * spec.threads;
-      if (record < spec.records) return this.put(ycsbKey(record), thread, made);
-      if (!this.released) return MEET;
+      const record = thread + opsStarted * spec.threads;
+      if (record < spec.records) return this.put(ycsbKey(record), thread, opsStarted);
+      if (!this.released) return BARRIER;
       this.steps[thread] = 'run';
     } else if (step !== 'run') {
       this.steps[thread] = 'run';
-      return this.put(step.write, thread, made);
+      return this.put(step.write, thread, opsStarted);
     }
     const over = !this.continued && spec.operations > 0 && this.begun >= spec.operations;
     if (over || this.isOver(spec.endAtUs, nowUs)) return DONE;
     this.begun++;
-    return this.mixed(thread, made, rng());
+    return this.mixed(thread, opsStarted, rng());
   }
 
-  private mixed(thread: number, made: number, rng: Rng): Move {
+  private mixed(thread: number, opsStarted: number, rng: Rng): ThreadStep {
     const { mix } = this.spec;
     const reads = rng.below(100) < READ_PERCENT[mix];
-    if (mix === 'd' && !reads) return this.put(ycsbKey(this.inserted++), thread, made);
-    const { latest, zipfian } = this.tables;
-    const record = latest === null ? zipfian.next(rng) : latest.next(this.known, rng);
+    if (mix === 'd' && !reads) return this.put(ycsbKey(this.inserted++), thread, opsStarted);
+    const { latest, zipfian } = this.distributions;
+    const record = latest === null ? zipfian.next(rng) : latest.next(this.readable, rng);
     const key = ycsbKey(record);
-    if (!reads && mix !== 'f') return this.put(key, thread, made);
+    if (!reads && mix !== 'f') return this.put(key, thread, opsStarted);
     if (!reads) this.steps[thread] = { write: key };
     return move({ op: 'get', key, value: null });
   }
 
   /** Returns a put with a unique value, from which a checker can identify the writer. */
-  private put(key: string, thread: number, made: number): Move {
-    const { spec, place } = this;
+  private put(key: string, thread: number, opsStarted: number): ThreadStep {
+    const { spec, context } = this;
     const { own, copy } = this.originOf(thread);
-    const writer = copy * WRITERS_PER_COPY + place.run * spec.threads + own;
-    const value = valueOf(key, writer * VALUES_PER_THREAD + made + 1, spec.fields * spec.fieldBytes);
+    const writer = copy * WRITERS_PER_COPY + context.run * spec.threads + own;
+    const value = valueOf(key, writer * VALUES_PER_THREAD + opsStarted + 1, spec.fields * spec.fieldBytes);
     return move({ op: 'put', key, value });
   }
 
@@ -134,14 +134,14 @@ export class YcsbWorkload extends Workload {
   override onEnded(_thread: number, op: OpSpec, how: Ending): void {
     const { mix, records } = this.spec;
     if (mix !== 'd' || op.op !== 'put' || how !== 'acked' || this.inserted === records) return;
-    this.known = Math.min(this.inserted, this.known + 1);
+    this.readable = Math.min(this.inserted, this.readable + 1);
   }
 
   override clone(): Workload {
     const copy = super.clone() as YcsbWorkload;
     copy.steps = { ...this.steps };
     copy.inserted = this.inserted;
-    copy.known = this.known;
+    copy.readable = this.readable;
     copy.begun = this.begun;
     return copy;
   }
@@ -159,12 +159,12 @@ export class YcsbWorkload extends Workload {
     return this.released;
   }
 
-  protected fresh(place: WorkloadPlace): Workload {
-    return new YcsbWorkload(this.spec, place, this.tables);
+  protected fresh(place: WorkloadContext): Workload {
+    return new YcsbWorkload(this.spec, place, this.distributions);
   }
 }
 
-function tablesOf(spec: YcsbSpec): Tables {
+function tablesOf(spec: YcsbSpec): Distributions {
   return {
     zipfian: new ScrambledZipfian(spec.records),
     latest: spec.mix === 'd' ? new SkewedLatest(spec.records + INSERTS_MAX) : null,
@@ -176,6 +176,6 @@ export function ycsbKey(record: number): string {
   return `user${hashOf(record).decimal()}`;
 }
 
-function move(op: SingleSpec): Move {
+function move(op: SingleSpec): ThreadStep {
   return { type: 'op', op };
 }

@@ -25,7 +25,7 @@ export class BarrierCalls {
 
   onInject({ barrier, actors }: InjectBarrier, ctx: ActorContext): void {
     const ids = actors.map(({ actor }) => actor);
-    if (!this.refuse(ids, ctx))
+    if (!this.failCallIfActorFailed(ids, ctx))
       ctx.send(this.meta, sized({ kind: 'stream.inject-barrier-response', barrier, actors: ids }));
   }
 
@@ -50,7 +50,7 @@ export class BarrierCalls {
   answer(running: ReadonlyMap<ActorId, unknown>, ctx: ActorContext): void {
     this.reports = this.reports.filter(({ actor }) => running.has(actor));
     this.open = this.open.filter(({ epoch, actors }) => {
-      if (this.refuse(actors, ctx)) return false;
+      if (this.failCallIfActorFailed(actors, ctx)) return false;
       const awaited = actors.filter((actor) => running.has(actor));
       const reports = this.reports.filter((each) => each.epoch === epoch && awaited.includes(each.actor));
       if (reports.length < awaited.length) return true;
@@ -61,7 +61,7 @@ export class BarrierCalls {
   }
 
   /** Fails a call if one of its actors has failed, and returns true if so. The error lists all actors that failed for the same reason. */
-  private refuse(ids: readonly ActorId[], ctx: ActorContext): boolean {
+  private failCallIfActorFailed(ids: readonly ActorId[], ctx: ActorContext): boolean {
     const first = this.failures.find(({ actor }) => ids.includes(actor));
     if (first === undefined) return false;
     const { cause, culprit } = first;

@@ -60,8 +60,8 @@ export function upsertIn(
 export class ChangefeedReader {
   private watermarks: readonly Ts[] = [];
   /** The buffered rows, sorted by commit ts. */
-  private held: readonly (Upsert & { readonly partition: number; readonly offset: number })[] = [];
-  private asked: { readonly id: number; readonly atUs: number } | null = null;
+  private buffered: readonly (Upsert & { readonly partition: number; readonly offset: number })[] = [];
+  private pendingFetch: { readonly id: number; readonly atUs: number } | null = null;
 
   /** `position` is the ts up to which every change has been applied to the table. No later change has been. */
   constructor(
@@ -74,7 +74,7 @@ export class ChangefeedReader {
   /** By partition, the offset to resume from after a restart: that of the oldest row not yet applied. */
   get offsets(): number[] {
     return this.fetched.map((end, i) =>
-      this.held.reduce(
+      this.buffered.reduce(
         (least, { partition, offset }) => (partition === i ? Math.min(least, offset) : least),
         end,
       ),
@@ -87,19 +87,19 @@ export class ChangefeedReader {
 
   /** The number of buffered rows that may be applied now. */
   get readyRows(): number {
-    if (!ruleOn(this.env.rules, 'R-STREAM-WATERMARK')) return this.held.length;
+    if (!ruleOn(this.env.rules, 'R-STREAM-WATERMARK')) return this.buffered.length;
     return this.countUpTo(this.watermark);
   }
 
   poll(ctx: ActorContext): void {
     const atUs = ctx.monotonicUs();
-    if (this.asked !== null && atUs < this.asked.atUs + FETCH_TIMEOUT_US) return;
+    if (this.pendingFetch !== null && atUs < this.pendingFetch.atUs + FETCH_TIMEOUT_US) return;
     if (this.readyRows >= this.env.spec.channelRows) return;
-    this.asked = { id: requestId(ctx), atUs };
+    this.pendingFetch = { id: requestId(ctx), atUs };
     const fetch: Fetch = {
       kind: 'mq.fetch',
       bytes: FETCH_BYTES,
-      id: this.asked.id,
+      id: this.pendingFetch.id,
       topic: this.env.topic,
       offsets: this.fetched,
     };
@@ -107,8 +107,8 @@ export class ChangefeedReader {
   }
 
   onFetched({ id, partitions }: FetchResponse): void {
-    if (id !== this.asked?.id) return;
-    this.asked = null;
+    if (id !== this.pendingFetch?.id) return;
+    this.pendingFetch = null;
     if (partitions.every((records) => records.length === 0)) return;
     const arrived = partitions.flatMap((records, partition) =>
       records.flatMap((record, i) => {
@@ -118,7 +118,7 @@ export class ChangefeedReader {
         return [{ ...upsert, partition, offset: (this.fetched[partition] ?? 0) + i }];
       }),
     );
-    this.held = [...this.held, ...arrived].sort((a, b) => a.ts - b.ts);
+    this.buffered = [...this.buffered, ...arrived].sort((a, b) => a.ts - b.ts);
     this.watermarks = partitions.map((records, i) =>
       records.map(({ watermark }) => watermark).reduce(maxTs, this.watermarks[i] ?? TS_ZERO),
     );
@@ -127,14 +127,14 @@ export class ChangefeedReader {
 
   /** Returns the size of the next chunk: up to `wanted` ready rows, extended to the end of a transaction. */
   chunk(wanted: number): number {
-    const last = this.held[Math.min(wanted, this.readyRows) - 1];
+    const last = this.buffered[Math.min(wanted, this.readyRows) - 1];
     return last === undefined ? 0 : this.countUpTo(last.ts);
   }
 
   /** Removes the next chunk from the buffer, and returns it as changes. The old values are read from `table`. */
   take(wanted: number, table: StateTable): Change[] {
-    const taken = this.held.slice(0, this.chunk(wanted));
-    this.held = this.held.slice(taken.length);
+    const taken = this.buffered.slice(0, this.chunk(wanted));
+    this.buffered = this.buffered.slice(taken.length);
     const reached =
       this.readyRows === 0 ? this.watermark : minTs(this.watermark, taken.at(-1)?.ts ?? TS_ZERO);
     this.position = maxTs(this.position, reached);
@@ -145,6 +145,6 @@ export class ChangefeedReader {
   }
 
   private countUpTo(limit: Ts): number {
-    return this.held.findLastIndex(({ ts }) => ts <= limit) + 1;
+    return this.buffered.findLastIndex(({ ts }) => ts <= limit) + 1;
   }
 }

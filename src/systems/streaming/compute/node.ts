@@ -11,11 +11,11 @@ import { StreamServer } from '../server.ts';
 import type { StorageTimer } from '../storage.ts';
 import { BarrierCalls } from './barrier-calls.ts';
 import { StreamActor } from './stream-actor.ts';
-import type { ChunkTimer, Post } from './stream-actor.ts';
+import type { ChunkTimer, SendToActor } from './stream-actor.ts';
 
 const POLL_US = 100 * US_PER_MS;
 const POLL = { kind: 'stream.poll' } as const;
-const BEAT = { kind: 'stream.beat' } as const;
+const HEARTBEAT = { kind: 'stream.beat' } as const;
 
 /** A compute node: it runs the actors that meta has opened on it, and keeps nothing on disk. */
 export class ComputeNode extends StreamServer implements Actor {
@@ -27,11 +27,11 @@ export class ComputeNode extends StreamServer implements Actor {
     this.env.spec.barrierRpc === 'unary' ? new BarrierCalls(metaProcessOf(this.env.spec.id)) : null;
   private uploadFails = false;
   /** True if an actor has sent a message to another actor on this node, so that `run` needs another pass. */
-  private posted = false;
+  private hasLocalMessages = false;
 
   start(ctx: ActorContext): void {
     ctx.setTimer(POLL_US / 2, POLL);
-    this.beat(ctx);
+    this.sendHeartbeat(ctx);
   }
 
   /** Sets a view's cost per row. The cost is a parameter of the simulation, so every node learns it without a message. */
@@ -85,13 +85,13 @@ export class ComputeNode extends StreamServer implements Actor {
   }
 
   timer(fired: Timer, ctx: ActorContext): void {
-    const timer = fired as ChunkTimer | StorageTimer | typeof POLL | typeof BEAT;
-    if (timer.kind === 'stream.beat') this.beat(ctx);
+    const timer = fired as ChunkTimer | StorageTimer | typeof POLL | typeof HEARTBEAT;
+    if (timer.kind === 'stream.beat') this.sendHeartbeat(ctx);
     else if (timer.kind === 'stream.poll') {
       for (const { reader } of this.actors.values()) reader?.poll(ctx);
       ctx.setTimer(POLL_US, POLL);
     } else if (timer.kind === 'stream.chunk') {
-      this.actors.get(timer.actor)?.endChunk(timer, this.poster(ctx), ctx);
+      this.actors.get(timer.actor)?.endChunk(timer, this.sender(ctx), ctx);
       this.run(ctx);
     } else this.onStorageTimer(timer, ctx);
   }
@@ -111,13 +111,13 @@ export class ComputeNode extends StreamServer implements Actor {
     return fresh;
   }
 
-  private beat(ctx: ActorContext): void {
+  private sendHeartbeat(ctx: ActorContext): void {
     const { spec } = this.env;
     ctx.send(
       metaProcessOf(spec.id),
       sized({ kind: 'stream.heartbeat', node: computeProcessesOf(spec).indexOf(ctx.self) + 1 }),
     );
-    ctx.setTimer(NODE_HEARTBEAT_US, BEAT);
+    ctx.setTimer(NODE_HEARTBEAT_US, HEARTBEAT);
   }
 
   private onStorageTimer(timer: StorageTimer, ctx: ActorContext): void {
@@ -137,26 +137,26 @@ export class ComputeNode extends StreamServer implements Actor {
   }
 
   private run(ctx: ActorContext): void {
-    const post = this.poster(ctx);
+    const post = this.sender(ctx);
     const collected = (report: Collected) =>
       this.calls === null
         ? ctx.send(metaProcessOf(this.env.spec.id), sized({ kind: 'stream.collected', ...report }))
         : this.calls.onCollected(report);
     do {
-      this.posted = false;
+      this.hasLocalMessages = false;
       for (const actor of this.actors.values()) {
         if (actor.failure === null) actor.run(post, collected, ctx);
         if (actor.failure !== null) this.fail([actor], actor.failure, actor.opening.view.name, ctx);
       }
-    } while (this.posted);
+    } while (this.hasLocalMessages);
     this.calls?.answer(this.actors, ctx);
   }
 
-  private poster(ctx: ActorContext): Post {
+  private sender(ctx: ActorContext): SendToActor {
     return (to, message) => {
       if (to !== ctx.self) return ctx.send(to, sized(message));
       this.actors.get(message.actor)?.receive(to, message);
-      this.posted = true;
+      this.hasLocalMessages = true;
     };
   }
 

@@ -28,7 +28,7 @@ export interface ChunkTimer {
 }
 
 /** Sends a message to an actor on this node or another. */
-export type Post = (to: ProcessId, message: ToActor) => void;
+export type SendToActor = (to: ProcessId, message: ToActor) => void;
 
 /**
  * The actor that maintains one view. Meta injects each barrier into every actor, and the actor passes the barrier on once it is at the head
@@ -105,7 +105,7 @@ export class StreamActor {
   }
 
   /** Does all work that takes no simulated time, and begins the next chunk. */
-  run(post: Post, collected: (report: Collected) => void, ctx: ActorContext): void {
+  run(post: SendToActor, collected: (report: Collected) => void, ctx: ActorContext): void {
     if (this.phase === 'loading') this.load(ctx);
     if (this.phase !== 'running') return;
     for (;;) {
@@ -120,7 +120,7 @@ export class StreamActor {
     this.report(collected);
   }
 
-  endChunk({ input, place, rows }: ChunkTimer, post: Post, ctx: ActorContext): void {
+  endChunk({ input, place, rows }: ChunkTimer, post: SendToActor, ctx: ActorContext): void {
     const { operators } = this.state;
     this.busy = false;
     const changes = this.reader?.take(rows, operators.rows) ?? this.takeFrom(input, place, rows, post);
@@ -130,7 +130,7 @@ export class StreamActor {
     else for (const output of this.outputs) output.pushRows(result);
   }
 
-  private takeFrom(input: number, place: number, rows: number, post: Post): readonly Change[] {
+  private takeFrom(input: number, place: number, rows: number, post: SendToActor): readonly Change[] {
     const { items, sender } = must(this.inputs[input], 'input');
     if (sender !== null)
       post(sender.process, { kind: 'stream.credit', actor: sender.actor, receiver: this.id, input, rows });
@@ -221,7 +221,7 @@ export class StreamActor {
     }
   }
 
-  private flush(post: Post): void {
+  private flush(post: SendToActor): void {
     for (const output of this.outputs) {
       const { process, actor, input } = output.to;
       for (let item = output.next(); item !== undefined; item = output.next())
@@ -295,7 +295,7 @@ export class StreamActor {
       const item = items[place];
       if (item?.is !== 'rows') continue;
       const changes = item.changes.slice(0, wanted);
-      const rows = this.state.operators.fitting(input, changes, ctx.limit('stream.chunk-pairs'));
+      const rows = this.state.operators.countWithinJoinLimit(input, changes, ctx.limit('stream.chunk-pairs'));
       ctx.sometimes('limit.stream.chunk-pairs', rows < changes.length);
       return { input, place, rows };
     }
@@ -305,7 +305,7 @@ export class StreamActor {
   /** Reports the passed barriers in order. A checkpoint is reported only when its object is durable. */
   private report(collected: (report: Collected) => void): void {
     for (let [first] = this.passed; first !== undefined; [first] = this.passed) {
-      if (first.upload !== null && this.state.storage.awaits(first.upload.path)) return;
+      if (first.upload !== null && this.state.storage.hasRequestFor(first.upload.path)) return;
       this.passed.shift();
       collected({ actor: this.id, ...first });
     }

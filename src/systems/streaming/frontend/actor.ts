@@ -32,13 +32,13 @@ interface Timeout {
 
 type Outcome = Omit<SqlAnswer, 'at' | 'text'>;
 
-function said(ok: boolean, says: SqlOutcome): Outcome {
+function outcomeOf(ok: boolean, says: SqlOutcome): Outcome {
   return { ok, says, columns: [], rows: [] };
 }
 
 /** The statement that the session is executing. */
-class Running {
-  atMeta = false;
+class RunningStatement {
+  isSentToMeta = false;
   /** The epoch that a FLUSH waits for. */
   flush: Epoch | null = null;
   query: Query | null = null;
@@ -59,7 +59,7 @@ export class FrontendActor extends StreamServer implements Actor {
   version: Version | null = null;
   session: Session = { policy: 'involved-min', pinned: 0, seen: 0 };
   answer: SqlAnswer | null = null;
-  running: Running | null = null;
+  running: RunningStatement | null = null;
   private readonly waiting: string[] = [];
   private reconnecting = false;
 
@@ -79,7 +79,7 @@ export class FrontendActor extends StreamServer implements Actor {
       ctx.trace({ kind: 'stream.visible', stream: this.env.spec.id, version: message.version.id });
     } else if (message.id === running?.id) {
       if (message.says[0] === 'sql.flushed') running.flush = message.says[1];
-      else running.outcome = said(message.ok, message.says);
+      else running.outcome = outcomeOf(message.ok, message.says);
     }
     this.proceed(ctx);
   }
@@ -89,7 +89,7 @@ export class FrontendActor extends StreamServer implements Actor {
     if (timer.kind === 'stream.reconnect') this.start(ctx);
     else if (timer.kind === 'stream.storage') this.running?.storage.onTimer(timer, ctx);
     else if (timer.id === this.running?.id) {
-      this.running.outcome = said(false, ['sql.timeout', STATEMENT_TIMEOUT_US]);
+      this.running.outcome = outcomeOf(false, ['sql.timeout', STATEMENT_TIMEOUT_US]);
       this.proceed(ctx);
     }
   }
@@ -99,7 +99,7 @@ export class FrontendActor extends StreamServer implements Actor {
     if (peer !== metaProcessOf(this.env.spec.id)) return;
     if (!this.reconnecting) ctx.setTimer(RECONNECT_US, RECONNECT);
     this.reconnecting = true;
-    if (this.running?.atMeta === true) this.running.outcome = said(false, ['sql.no-meta']);
+    if (this.running?.isSentToMeta === true) this.running.outcome = outcomeOf(false, ['sql.no-meta']);
     this.proceed(ctx);
   }
 
@@ -139,24 +139,24 @@ export class FrontendActor extends StreamServer implements Actor {
     }
   }
 
-  private next(ctx: ActorContext): Running | null {
+  private next(ctx: ActorContext): RunningStatement | null {
     const text = this.waiting.shift();
     if (text === undefined) return null;
     const timeout: Timeout = { kind: 'stream.timeout', id: requestId(ctx) };
     ctx.setTimer(STATEMENT_TIMEOUT_US, timeout);
-    return new Running(timeout.id, text, new StorageClient(this.env.spec));
+    return new RunningStatement(timeout.id, text, new StorageClient(this.env.spec));
   }
 
   /** Tries to finish a statement. Returns its outcome, or null if it must wait. */
-  private attempt(running: Running, ctx: ActorContext): Outcome | null {
+  private attempt(running: RunningStatement, ctx: ActorContext): Outcome | null {
     const { version } = this;
     const parsed = parseSql(running.text);
-    if (!parsed.ok) return said(false, parsed.error);
+    if (!parsed.ok) return outcomeOf(false, parsed.error);
     if (version === null) return null;
     const statement = parsed.value;
     if (statement.is === 'select') return this.select(statement.select, running, version, ctx);
     if (statement.is === 'jobs')
-      return said(true, [
+      return outcomeOf(true, [
         'sql.jobs',
         version.views.filter(({ creating }) => creating).map((view) => progressOf(view, version)),
       ]);
@@ -166,28 +166,35 @@ export class FrontendActor extends StreamServer implements Actor {
         .map(({ committed }) => committed)
         .sort((a, b) => a - b);
       this.session = { ...this.session, policy: statement.policy, pinned: statement.epoch || oldest };
-      return said(true, ['sql.done']);
+      return outcomeOf(true, ['sql.done']);
     }
-    if (!running.atMeta)
+    if (!running.isSentToMeta)
       ctx.send(
         metaProcessOf(this.env.spec.id),
         sized({ kind: 'stream.statement', id: running.id, statement }),
       );
-    running.atMeta = true;
+    running.isSentToMeta = true;
     const { flush } = running;
-    return flush !== null && this.awaitedViews().length === 0 ? said(true, ['sql.flushed', flush]) : null;
+    return flush !== null && this.awaitedViews().length === 0
+      ? outcomeOf(true, ['sql.flushed', flush])
+      : null;
   }
 
-  private select(select: Select, running: Running, version: Version, ctx: ActorContext): Outcome | null {
+  private select(
+    select: Select,
+    running: RunningStatement,
+    version: Version,
+    ctx: ActorContext,
+  ): Outcome | null {
     if (running.query === null) {
       const prepared = prepare(select, version, this.session);
-      if (!prepared.ok) return said(false, prepared.error);
+      if (!prepared.ok) return outcomeOf(false, prepared.error);
       running.query = prepared.value;
     }
     const { query, storage, text } = running;
     if (query === null || !storage.fetch(query.paths.flat(), ctx)) return null;
     const result = evaluate(query, storage);
-    if (!result.ok) return said(false, result.error);
+    if (!result.ok) return outcomeOf(false, result.error);
     ctx.sometimes('stream.query-read');
     const { plan, epochs, why } = query;
     const { count: rows, digest } = result.value;

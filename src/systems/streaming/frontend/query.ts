@@ -13,9 +13,9 @@ import type { StorageClient } from '../storage.ts';
 import { isReadable, pathsAt, safeEpochOf, viewOf } from '../version.ts';
 import type { Version } from '../version.ts';
 import { readEpoch } from './read-epoch.ts';
-import type { Choice, Session } from './read-epoch.ts';
+import type { EpochChoice, Session } from './read-epoch.ts';
 
-export interface Query extends Choice {
+export interface Query extends EpochChoice {
   readonly plan: Plan;
   readonly version: number;
   /** By input, the paths of the objects to read. */

@@ -10,7 +10,7 @@ export interface Session {
   readonly seen: Epoch;
 }
 
-export interface Choice {
+export interface EpochChoice {
   /** The epoch to read, for each view of the query. */
   readonly epochs: readonly Epoch[];
   readonly why: QueryEpochReason;
@@ -21,10 +21,10 @@ export function readEpoch(
   views: readonly StoredView[],
   version: Version,
   { policy, pinned, seen }: Session,
-): Choice | null {
+): EpochChoice | null {
   const each = views.map(({ name, committed }) => `${name} ${committed}`).join(', ');
   const common = Math.min(...views.map(({ committed }) => committed));
-  const latestEpoch = (why: Exclude<QueryEpochReason, readonly ['read.latest', string]>): Choice => ({
+  const latestEpoch = (why: Exclude<QueryEpochReason, readonly ['read.latest', string]>): EpochChoice => ({
     epochs: views.map(() => why[1]),
     why,
   });

@@ -12,7 +12,7 @@ import type { ToMeta } from '../msg.ts';
 import { StreamServer } from '../server.ts';
 import type { Env } from '../server.ts';
 import type { Version } from '../version.ts';
-import { askForCompletion, onInjected } from './barrier-calls.ts';
+import { sendBarrierComplete, onInjected } from './barrier-calls.ts';
 import { collect, injectDue, retire } from './barriers.ts';
 import { applyDdl } from './catalogue.ts';
 import type { Ddl } from './catalogue.ts';
@@ -87,7 +87,7 @@ export class MetaActor extends StreamServer implements Actor {
         if (this.serving) onHeartbeat(state, message.node, ctx);
         break;
       case 'stream.unregister':
-        if (state.heardUs.size > 1) dropNode(state, message.node, ctx);
+        if (state.lastHeartbeatUs.size > 1) dropNode(state, message.node, ctx);
         break;
       case 'stream.statement':
         this.execute(message.id, message.statement, ctx);
@@ -134,7 +134,7 @@ export class MetaActor extends StreamServer implements Actor {
   private proceed(ctx: ActorContext): void {
     if (!this.serving) return;
     const { state } = this;
-    askForCompletion(state, ctx);
+    sendBarrierComplete(state, ctx);
     retire(state);
     bringUp(state, ctx);
     injectDue(state, ctx);

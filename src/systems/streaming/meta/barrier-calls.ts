@@ -2,7 +2,7 @@ import type { ActorContext } from '../../../sim/actor.ts';
 import type { ActorId } from '../msg.ts';
 import type { StoredView } from '../version.ts';
 import { namesOf } from './state.ts';
-import type { Job, MetaState, Pending } from './state.ts';
+import type { Job, MetaState, InFlightBarrier } from './state.ts';
 
 /**
  * Meta's side of unary barrier calls (docs/protocols/streaming.md#stream-or-unary-calls). For each view, a barrier has these stages:
@@ -35,28 +35,28 @@ export function onInjected(meta: MetaState, barrier: number, actors: readonly Ac
   for (const job of meta.jobs.values()) {
     const newest = job.pending.at(-1);
     if (actors.includes(job.actor) && newest?.barrier === barrier && newest.stage === 'injecting')
-      moveOn(job, newest, 'injected');
+      setStage(job, newest, 'injected');
   }
 }
 
 /** Calls BarrierComplete for each barrier whose injection all of its nodes have acknowledged. */
-export function askForCompletion(meta: MetaState, ctx: ActorContext): void {
+export function sendBarrierComplete(meta: MetaState, ctx: ActorContext): void {
   for (const { pending } of meta.jobs.values()) {
     const newest = pending.at(-1);
     if (newest?.stage !== 'injected') continue;
     const shares = meta.sharesOf(newest);
     if (shares.some(({ share }) => share.stage === 'injecting')) continue;
-    for (const { view, share } of shares) moveOn(meta.job(view), share, 'collecting');
+    for (const { view, share } of shares) setStage(meta.job(view), share, 'collecting');
     const { epoch } = newest;
     const views = shares.map(({ view }) => view);
     ctx.trace({ kind: 'stream.inject-answered', stream: meta.stream, views: namesOf(views), epoch });
     for (const here of byNode(views)) {
       const actors = here.map((view) => meta.job(view).actor);
-      meta.tell(here[0], { kind: 'stream.barrier-complete', epoch, actors }, ctx);
+      meta.sendToNodeOf(here[0], { kind: 'stream.barrier-complete', epoch, actors }, ctx);
     }
   }
 }
 
-function moveOn({ pending }: Job, newest: Pending, stage: Pending['stage']): void {
+function setStage({ pending }: Job, newest: InFlightBarrier, stage: InFlightBarrier['stage']): void {
   pending[pending.length - 1] = { ...newest, stage };
 }

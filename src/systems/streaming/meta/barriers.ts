@@ -2,14 +2,14 @@ import { ruleOn } from '../../../model/config.ts';
 import type { Epoch } from '../../../model/streaming/spec.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
 import type { Collected, LogRead } from '../msg.ts';
-import { isTied, tiedUpstreams } from '../scope.ts';
+import { sharesEpochs, upstreamsSharingEpochs } from '../scope.ts';
 import { checkpointsAfter, cursorOn, isTable, readersOf, upstreamsOf } from '../version.ts';
 import type { StoredView, Version } from '../version.ts';
 import { byNode, isInjecting } from './barrier-calls.ts';
 import { namesOf } from './state.ts';
-import type { Job, MetaState, Pending } from './state.ts';
+import type { Job, MetaState, InFlightBarrier } from './state.ts';
 
-type Due = Pick<Pending, 'epoch' | 'checkpoint' | 'atUs'>;
+type Due = Pick<InFlightBarrier, 'epoch' | 'checkpoint' | 'atUs'>;
 
 /** Injects the barriers that are due into every graph. A graph that had to skip ticks gets a barrier for the last one only. */
 export function injectDue(meta: MetaState, ctx: ActorContext): void {
@@ -28,18 +28,19 @@ function nextBarrier(meta: MetaState, graph: readonly StoredView[], ctx: ActorCo
   // A new view that has lost an upstream log gets no barrier, since its snapshot may be permanently incomplete.
   if (first.committed === 0 && first.creating && first.lost.length > 0) return null;
   const job = meta.job(first);
-  const ticked = Math.max(...jobs.map((each) => Math.max(each.ticked, each.injected)));
+  const ticked = Math.max(...jobs.map((each) => Math.max(each.lastTickEpoch, each.injected)));
   const atUs = ctx.monotonicUs();
   if (first.snapshotRows !== null)
     return ticked < meta.epoch && job.pending.length === 0 ? { epoch: 0, checkpoint: true, atUs } : null;
-  const followed = tiedUpstreams(first, version);
-  if (followed.length > 0 && ruleOn(env.rules, 'R-STREAM-UPSTREAM-FIRST')) return following(followed, job);
+  const followed = upstreamsSharingEpochs(first, version);
+  if (followed.length > 0 && ruleOn(env.rules, 'R-STREAM-UPSTREAM-FIRST'))
+    return nextBarrierFromLogs(followed, job);
   if (ticked >= meta.epoch || mergingInto(meta, graph) !== undefined) return null;
   return { epoch: meta.epoch, checkpoint: meta.checkpointEpoch > ticked, atUs };
 }
 
 /** Returns the next barrier of a graph that reads logs. It gets each epoch of its upstream views, once all of them have committed it. */
-function following(upstreams: readonly StoredView[], { injected }: Job): Due | null {
+function nextBarrierFromLogs(upstreams: readonly StoredView[], { injected }: Job): Due | null {
   const [next] = upstreams
     .flatMap((upstream) => checkpointsAfter(upstream, injected)[0] ?? [])
     .sort((a, b) => a.epoch - b.epoch);
@@ -51,14 +52,15 @@ export function mergingInto(meta: MetaState, graph: readonly StoredView[]): Stor
   const { version } = meta;
   return version.views.find(
     (view) =>
-      meta.job(view).merging && tiedUpstreams(view, version).some((upstream) => graph.includes(upstream)),
+      meta.job(view).merging &&
+      upstreamsSharingEpochs(view, version).some((upstream) => graph.includes(upstream)),
   );
 }
 
 function inject(meta: MetaState, graph: readonly StoredView[], due: Due, ctx: ActorContext): void {
   const { epoch, checkpoint } = due;
   const barrier = meta.nextBarrier++;
-  const held = graph.filter((view) => isTable(view) && laggardOf(view, meta.version) !== undefined);
+  const held = graph.filter((view) => isTable(view) && laggingReaderOf(view, meta.version) !== undefined);
   ctx.trace({
     kind: 'stream.injected',
     stream: meta.stream,
@@ -78,7 +80,7 @@ function inject(meta: MetaState, graph: readonly StoredView[], due: Due, ctx: Ac
     if (epoch > 0) {
       job.injected = epoch;
       job.cursors = reads.map((read) => read?.upTo ?? epoch);
-    } else job.ticked = meta.epoch;
+    } else job.lastTickEpoch = meta.epoch;
     job.pending.push({
       ...due,
       barrier,
@@ -92,8 +94,13 @@ function inject(meta: MetaState, graph: readonly StoredView[], due: Due, ctx: Ac
   };
   if (unary)
     for (const here of byNode(graph))
-      meta.tell(here[0], { kind: 'stream.inject-barrier', barrier, actors: here.map(assignShare) }, ctx);
-  else for (const view of graph) meta.tell(view, { kind: 'stream.inject', ...assignShare(view) }, ctx);
+      meta.sendToNodeOf(
+        here[0],
+        { kind: 'stream.inject-barrier', barrier, actors: here.map(assignShare) },
+        ctx,
+      );
+  else
+    for (const view of graph) meta.sendToNodeOf(view, { kind: 'stream.inject', ...assignShare(view) }, ctx);
 }
 
 /**
@@ -111,13 +118,13 @@ function logRead(upstream: StoredView, reader: StoredView, after: Epoch, upTo: E
 }
 
 /** Returns a downstream view that has reached the lag limit, if any. Empty epochs do not count, or a paused table would never resume. */
-export function laggardOf(view: StoredView, version: Version): StoredView | undefined {
+export function laggingReaderOf(view: StoredView, version: Version): StoredView | undefined {
   const { maxLagEpochs } = version.params;
   if (maxLagEpochs === 0) return undefined;
   for (const reader of readersOf(view, version)) {
-    if (reader.creating || !isTied(view, reader, version)) continue;
+    if (reader.creating || !sharesEpochs(view, reader, version)) continue;
     const behind = checkpointsAfter(view, cursorOn(view, reader)).filter(({ changes }) => changes > 0);
-    const found = behind.length >= maxLagEpochs ? reader : laggardOf(reader, version);
+    const found = behind.length >= maxLagEpochs ? reader : laggingReaderOf(reader, version);
     if (found !== undefined) return found;
   }
   return undefined;
@@ -142,7 +149,7 @@ export function collect(meta: MetaState, { actor, epoch, upload }: Collected, ct
 }
 
 /** Returns a view's oldest barrier, if all views that have it have collected it and have no older one. Otherwise returns null. */
-export function completed(meta: MetaState, view: StoredView): Pending | null {
+export function completed(meta: MetaState, view: StoredView): InFlightBarrier | null {
   const [oldest] = meta.job(view).pending;
   if (oldest?.collected !== true) return null;
   return meta

@@ -3,18 +3,18 @@ import { ruleOn } from '../../../model/config.ts';
 import type { ViewName } from '../../../model/streaming/spec.ts';
 import { US_PER_S } from '../../../model/time.ts';
 import type { SqlOutcome } from '../../../model/words/streaming.ts';
-import { isTied } from '../scope.ts';
+import { sharesEpochs } from '../scope.ts';
 import type { Env } from '../server.ts';
 import { cursorOn, epochOf, readersOf, upstreamsOf } from '../version.ts';
 import type { StoredView, Version } from '../version.ts';
 import { completed } from './barriers.ts';
 import { namesOf } from './state.ts';
-import type { MetaState, Pending } from './state.ts';
+import type { MetaState, InFlightBarrier } from './state.ts';
 
 /** One write to meta's disk: at most one checkpoint of each graph, or one DDL statement. It also moves the views of dropped nodes. */
 export interface Commit {
   readonly version: Version;
-  readonly shares: readonly (Pending & { readonly name: ViewName })[];
+  readonly shares: readonly (InFlightBarrier & { readonly name: ViewName })[];
   readonly answer: { readonly id: number; readonly says: SqlOutcome } | null;
   readonly sinceUs: number;
 }
@@ -35,7 +35,7 @@ export function cutCheckpoint(meta: MetaState): Omit<Commit, 'sinceUs'> | null {
 
 function withCheckpoint(
   view: StoredView,
-  { epoch, atUs, cursors, upload }: Pending,
+  { epoch, atUs, cursors, upload }: InFlightBarrier,
   { params }: Version,
 ): StoredView {
   const checkpoint = { ...must(upload, 'upload of a checkpoint'), epoch, atUs };
@@ -66,7 +66,7 @@ export function truncated(version: Version, { spec, rules }: Env): Version {
     const olderThan = (us: number) =>
       history.findLast(({ atUs }) => atUs <= (history.at(-1)?.atUs ?? 0) - us)?.epoch ?? 0;
     const pins = (ruleOn(rules, 'R-STREAM-PIN-LOG') ? readersOf(view, version) : []).map((reader) =>
-      Math.max(cursorOn(view, reader), isTied(view, reader, version) ? 0 : olderThan(spec.retentionUs)),
+      Math.max(cursorOn(view, reader), sharesEpochs(view, reader, version) ? 0 : olderThan(spec.retentionUs)),
     );
     const logFrom = Math.max(view.logFrom, Math.min(view.committed, ...pins));
     const needed = Math.min(logFrom, slowest, olderThan(spec.timeTravelUs));

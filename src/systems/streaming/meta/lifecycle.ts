@@ -5,7 +5,7 @@ import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
 import type { CoveragePointId } from '../../../model/coverage-points.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
-import { channelUpstreams, groupsOf, whoRestarts } from '../scope.ts';
+import { channelUpstreams, groupsOf, groupsToRestart } from '../scope.ts';
 import {
   cursorOn,
   epochOf,
@@ -29,7 +29,7 @@ import type { MetaState } from './state.ts';
 const BACKOFF_BASE_US = 20 * US_PER_MS;
 const BACKOFF_MAX_US = 5 * US_PER_S;
 /** The coverage points of the restart causes that injected faults lead to. */
-const RESTART_MARKS: Partial<Record<RestartCause, CoveragePointId>> = {
+const RESTART_COVERAGE_POINTS: Partial<Record<RestartCause, CoveragePointId>> = {
   actor: 'stream.restart-by-actor',
   node: 'stream.restart-by-node',
   upload: 'stream.restart-by-upload',
@@ -47,12 +47,12 @@ export function restart(
   culprit: string,
   ctx: ActorContext,
 ): void {
-  const groups = whoRestarts(failed, meta.version);
+  const groups = groupsToRestart(failed, meta.version);
   if (groups.length === 0) return;
   const atUs = ctx.monotonicUs();
   const views = namesOf(groups.flat().sort((a, b) => a.id - b.id));
   ctx.trace({ kind: 'stream.restarting', stream: meta.stream, views, cause, culprit });
-  const mark = RESTART_MARKS[cause];
+  const mark = RESTART_COVERAGE_POINTS[cause];
   if (mark !== undefined) ctx.sometimes(mark);
   ctx.sometimes('stream.restart-during-commit', meta.commit !== null);
   for (const group of groups) {
@@ -64,7 +64,7 @@ export function restart(
     ctx.setTimer(waitUs, WAKE);
     for (const view of group) {
       const job = meta.job(view);
-      if (job.phase !== 'closed') meta.tell(view, { kind: 'stream.close', actor: job.actor }, ctx);
+      if (job.phase !== 'closed') meta.sendToNodeOf(view, { kind: 'stream.close', actor: job.actor }, ctx);
       ctx.sometimes('stream.restart-during-backfill', view.creating);
       job.phase = 'closed';
       job.actor = 0;
@@ -97,7 +97,7 @@ export function bringUp(meta: MetaState, ctx: ActorContext): void {
 
 function mayOpen(meta: MetaState, view: StoredView, ctx: ActorContext): boolean {
   const isMoving = meta.commit?.version.views.some(({ id, node }) => id === view.id && node !== view.node);
-  if (isMoving === true || !meta.heardUs.has(view.node)) return false;
+  if (isMoving === true || !meta.lastHeartbeatUs.has(view.node)) return false;
   const committing = meta.commit?.shares.some(({ name }) => name === view.name) === true;
   return (
     ctx.monotonicUs() >= meta.job(view).opensAtUs && !(committing && ruleOn(meta.env.rules, 'R-STREAM-DRAIN'))
@@ -109,7 +109,7 @@ function open(meta: MetaState, view: StoredView, ctx: ActorContext): void {
   const actor = meta.nextActor++;
   job.phase = 'opening';
   job.actor = actor;
-  job.joined = !view.creating && isLevel(meta, view);
+  job.joined = !view.creating && isFullyCaughtUp(meta, view);
   job.injected = epochOf(view);
   job.cursors = view.cursors;
   const { id, name, sql, node, rowUs, plan, committed } = view;
@@ -122,11 +122,11 @@ function open(meta: MetaState, view: StoredView, ctx: ActorContext): void {
     state: pathsAt(view, committed),
     snapshots,
   };
-  meta.tell(view, { kind: 'stream.open', opening }, ctx);
+  meta.sendToNodeOf(view, { kind: 'stream.open', opening }, ctx);
 }
 
 /** True if a view has read all that its upstream views have committed, so that channels can replace their logs. */
-function isLevel(meta: MetaState, view: StoredView): boolean {
+function isFullyCaughtUp(meta: MetaState, view: StoredView): boolean {
   return channelUpstreams(view, meta.version).every(
     (upstream) => meta.job(upstream).joined && cursorOn(upstream, view) === upstream.committed,
   );
@@ -138,7 +138,7 @@ function start(meta: MetaState, graph: readonly StoredView[], ctx: ActorContext)
     const job = meta.job(view);
     job.phase = 'running';
     job.restart = null;
-    job.ticked = meta.epoch;
+    job.lastTickEpoch = meta.epoch;
     connect(meta, view, ctx);
   }
 }
@@ -161,7 +161,7 @@ export function connect(meta: MetaState, view: StoredView, ctx: ActorContext): v
         : [],
     ),
   );
-  meta.tell(view, { kind: 'stream.connect', actor, outlets }, ctx);
+  meta.sendToNodeOf(view, { kind: 'stream.connect', actor, outlets }, ctx);
 }
 
 /**
@@ -172,15 +172,15 @@ function merge(meta: MetaState, view: StoredView, group: readonly StoredView[], 
   const job = meta.job(view);
   const upstreams = channelUpstreams(view, meta.version);
   const ready =
-    hasCaughtUp(meta, view) &&
+    isNearlyCaughtUp(meta, view) &&
     upstreams.every((upstream) => meta.job(upstream).joined) &&
     [view, ...group.filter((other) => meta.job(other).joined)].every(
       (each) => meta.job(each).phase === 'running',
     );
-  const quiet =
+  const hasNoBarrierInFlight =
     upstreams.length === 0 || [view, ...upstreams].every((each) => meta.job(each).pending.length === 0);
   const about = { stream: meta.stream, view: view.name };
-  if (ready && quiet && isLevel(meta, view)) {
+  if (ready && hasNoBarrierInFlight && isFullyCaughtUp(meta, view)) {
     job.joined = true;
     job.merging = false;
     ctx.trace({ kind: 'stream.joined', ...about, epoch: view.committed });
@@ -192,14 +192,14 @@ function merge(meta: MetaState, view: StoredView, group: readonly StoredView[], 
     (upstream) =>
       meta.job(upstream).pending.findLast(({ checkpoint }) => checkpoint)?.epoch ?? upstream.committed,
   );
-  const merging = ready && epoch === other && (epoch > view.committed || isLevel(meta, view));
+  const merging = ready && epoch === other && (epoch > view.committed || isFullyCaughtUp(meta, view));
   if (merging && !job.merging)
     ctx.trace({ kind: 'stream.merging', ...about, views: namesOf(upstreams), epoch });
   ctx.sometimes('stream.barrier-waits-for-merge', merging && !job.merging);
   job.merging = merging;
 }
 
-function hasCaughtUp({ version, env }: MetaState, view: StoredView): boolean {
+function isNearlyCaughtUp({ version, env }: MetaState, view: StoredView): boolean {
   if (isTable(view)) return !view.creating || (upToTsOf(view) > TS_ZERO && view.history.at(-1)?.left === 0);
   if (view.creating && (view.committed === 0 || view.lost.length > 0)) return false;
   return !isOverloaded(view) && epochsBehind(view, version) <= env.spec.mergeLagEpochs;

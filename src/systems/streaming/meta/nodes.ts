@@ -1,6 +1,6 @@
 import { computeProcessOf } from '../../../model/streaming/spec.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
-import { whoRestarts } from '../scope.ts';
+import { groupsToRestart } from '../scope.ts';
 import type { Version } from '../version.ts';
 import { restart } from './lifecycle.ts';
 import { namesOf } from './state.ts';
@@ -22,34 +22,35 @@ const LATE_US = 100_000;
 
 /** Registers all compute nodes when meta starts. Heartbeats are not persisted, so every node's timeout starts over. */
 export function admitNodes(meta: MetaState, ctx: ActorContext): void {
-  for (let node = 1; node <= meta.env.spec.computeNodes; node++) meta.heardUs.set(node, ctx.monotonicUs());
+  for (let node = 1; node <= meta.env.spec.computeNodes; node++)
+    meta.lastHeartbeatUs.set(node, ctx.monotonicUs());
   awaitExpiry(meta, ctx);
 }
 
 export function onHeartbeat(meta: MetaState, node: number, ctx: ActorContext): void {
-  if (!meta.heardUs.has(node)) {
+  if (!meta.lastHeartbeatUs.has(node)) {
     // A dropped node rejoins only after its views have moved away, unless there is no other node to move them to.
-    if (meta.heardUs.size > 0 && meta.version.views.some((view) => view.node === node)) return;
+    if (meta.lastHeartbeatUs.size > 0 && meta.version.views.some((view) => view.node === node)) return;
     ctx.sometimes('stream.node-rejoined');
   }
-  meta.heardUs.set(node, ctx.monotonicUs());
+  meta.lastHeartbeatUs.set(node, ctx.monotonicUs());
 }
 
 export function onExpiry(meta: MetaState, { dueUs }: Expiry, ctx: ActorContext): void {
   const nowUs = ctx.monotonicUs();
-  for (const [node, heardUs] of [...meta.heardUs]) {
+  for (const [node, heardUs] of [...meta.lastHeartbeatUs]) {
     // After a pause of meta, heartbeats may still be queued behind this timer, so the node's timeout starts over.
-    if (nowUs - dueUs > LATE_US) meta.heardUs.set(node, nowUs);
+    if (nowUs - dueUs > LATE_US) meta.lastHeartbeatUs.set(node, nowUs);
     else if (nowUs - heardUs >= meta.env.spec.nodeTimeoutUs) dropNode(meta, node, ctx);
   }
   awaitExpiry(meta, ctx);
 }
 
-function awaitExpiry({ heardUs, env }: MetaState, ctx: ActorContext): void {
+function awaitExpiry({ lastHeartbeatUs, env }: MetaState, ctx: ActorContext): void {
   const nowUs = ctx.monotonicUs();
   const expiry: Expiry = {
     kind: 'stream.expiry',
-    dueUs: Math.min(nowUs, ...heardUs.values()) + env.spec.nodeTimeoutUs,
+    dueUs: Math.min(nowUs, ...lastHeartbeatUs.values()) + env.spec.nodeTimeoutUs,
   };
   ctx.setTimer(expiry.dueUs - nowUs, expiry);
 }
@@ -59,23 +60,23 @@ function awaitExpiry({ heardUs, env }: MetaState, ctx: ActorContext): void {
  * since earlier failures say nothing about the new node.
  */
 export function dropNode(meta: MetaState, node: number, ctx: ActorContext): void {
-  if (!meta.heardUs.delete(node)) return;
-  const stranded = namesOf(meta.version.views.filter((view) => view.node === node));
-  for (const view of whoRestarts(stranded, meta.version).flat()) meta.job(view).attempts = 0;
-  restart(meta, stranded, 'node', computeProcessOf(meta.stream, node), ctx);
+  if (!meta.lastHeartbeatUs.delete(node)) return;
+  const viewsOnNode = namesOf(meta.version.views.filter((view) => view.node === node));
+  for (const view of groupsToRestart(viewsOnNode, meta.version).flat()) meta.job(view).attempts = 0;
+  restart(meta, viewsOnNode, 'node', computeProcessOf(meta.stream, node), ctx);
 }
 
-export function hasViewsToMove({ heardUs, version }: MetaState): boolean {
-  return heardUs.size > 0 && version.views.some(({ node }) => !heardUs.has(node));
+export function hasViewsToMove({ lastHeartbeatUs, version }: MetaState): boolean {
+  return lastHeartbeatUs.size > 0 && version.views.some(({ node }) => !lastHeartbeatUs.has(node));
 }
 
 /** Returns the version with each view of a dropped node moved to the member that then has the fewest views. Nothing else is rebalanced. */
-export function withViewsMoved(version: Version, { heardUs }: MetaState): Version {
+export function withViewsMoved(version: Version, { lastHeartbeatUs }: MetaState): Version {
   const views = [...version.views];
   const loadOf = (node: number) => views.filter((view) => view.node === node).length;
   for (const [i, view] of views.entries()) {
-    if (heardUs.has(view.node)) continue;
-    const [node] = [...heardUs.keys()].sort((a, b) => loadOf(a) - loadOf(b) || a - b);
+    if (lastHeartbeatUs.has(view.node)) continue;
+    const [node] = [...lastHeartbeatUs.keys()].sort((a, b) => loadOf(a) - loadOf(b) || a - b);
     if (node !== undefined) views[i] = { ...view, node, movedFrom: view.node };
   }
   return { ...version, views };

@@ -27,7 +27,7 @@ export function publish(meta: MetaState, { version, shares }: Commit, ctx: Actor
   const dropped = before.views.filter(({ id }) => !version.views.some((view) => view.id === id));
   for (const view of dropped) {
     ctx.trace({ kind: 'stream.dropped', stream, view: view.name });
-    meta.tell(view, { kind: 'stream.close', actor: meta.job(view).actor }, ctx);
+    meta.sendToNodeOf(view, { kind: 'stream.close', actor: meta.job(view).actor }, ctx);
     ctx.sometimes('stream.view-dropped');
     meta.jobs.delete(view.name);
     vacuum(stream, view, undefined, ctx);

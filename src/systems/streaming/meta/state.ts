@@ -10,7 +10,7 @@ import type { StoredView, Version } from '../version.ts';
 import type { Commit } from './commit.ts';
 
 /** Meta's record, for one view, of a barrier that is injected and not yet committed. */
-export interface Pending {
+export interface InFlightBarrier {
   readonly epoch: Epoch;
   readonly checkpoint: boolean;
   /** The barrier's number, which is the same for all views that received it. */
@@ -35,13 +35,13 @@ export class Job {
   /** True while the graphs of the view's upstream views get no barriers, so that the view can join them. */
   merging = false;
   /** The view's barriers in flight, oldest first. */
-  pending: Pending[] = [];
+  pending: InFlightBarrier[] = [];
   /** The epoch of the last barrier that was injected. */
   injected: Epoch = 0;
   /** By input, the epoch up to which the view will have read at that barrier. */
   cursors: readonly Epoch[] = [];
   /** The epoch of meta's tick when the view last started or got a snapshot barrier. Its next barrier needs a later tick. */
-  ticked: Epoch = 0;
+  lastTickEpoch: Epoch = 0;
   /** The number of restarts since the view's last commit. */
   attempts = 0;
   opensAtUs = 0;
@@ -51,7 +51,7 @@ export class Job {
 export class MetaState {
   readonly jobs = new Map<ViewName, Job>();
   /** The compute nodes of the cluster by number, each with the time of its last heartbeat. */
-  readonly heardUs = new Map<number, number>();
+  readonly lastHeartbeatUs = new Map<number, number>();
   /** The epoch of the last tick. All graphs take their epochs from this one sequence. */
   epoch: Epoch;
   /** The epoch of the last tick that asked for a checkpoint. */
@@ -100,14 +100,14 @@ export class MetaState {
   }
 
   /** Returns the views that have a barrier in flight, each with its record of that barrier. */
-  sharesOf({ barrier }: Pending): { readonly view: StoredView; readonly share: Pending }[] {
+  sharesOf({ barrier }: InFlightBarrier): { readonly view: StoredView; readonly share: InFlightBarrier }[] {
     return this.version.views.flatMap((view) => {
       const share = this.job(view).pending.find((each) => each.barrier >= barrier);
       return share?.barrier === barrier ? [{ view, share }] : [];
     });
   }
 
-  tell(view: StoredView, message: ToNode, ctx: ActorContext): void {
+  sendToNodeOf(view: StoredView, message: ToNode, ctx: ActorContext): void {
     ctx.send(computeProcessOf(this.stream, view.node), sized(message));
   }
 }

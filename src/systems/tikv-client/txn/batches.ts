@@ -38,7 +38,7 @@ export function sendBatches(caller: TxnCaller, host: TxnHost, ctx: ActorContext)
   for (let work = workOf(caller); mayBeginBatch(work, host, ctx); work = workOf(caller)) {
     const { items, queue } = work;
     const writes = queue.slice(0, batchLength(work, ctx));
-    const batch: Item = { key: must(writes[0], 'key').key, writes, state: 'open', obstacle: null };
+    const batch: Item = { key: must(writes[0], 'key').key, writes, state: 'open', resolution: null };
     caller.work = { ...work, items: [...items, batch], queue: queue.slice(writes.length) } satisfies TxnWork;
     sendItem(caller, items.length, host, ctx);
   }

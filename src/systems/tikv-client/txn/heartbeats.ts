@@ -11,21 +11,21 @@ const DECIDED: readonly TxnWork['phase'][] = ['secondaries', 'release', 'rollbac
 export function armHeartBeat(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
   const work = workOf(caller);
   const everyUs = Math.floor((work.options.lockTtlMs * 1_000) / 2);
-  caller.work = { ...work, beatUs: ctx.monotonicUs() + everyUs } satisfies TxnWork;
+  caller.work = { ...work, nextHeartbeatUs: ctx.monotonicUs() + everyUs } satisfies TxnWork;
   host.sleep(caller, everyUs, ctx);
 }
 
 export function heartBeat(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
   const work = workOf(caller);
-  const isDue = work.options.keepAlive && ctx.monotonicUs() >= work.beatUs;
+  const isDue = work.options.keepAlive && ctx.monotonicUs() >= work.nextHeartbeatUs;
   if (!isDue || work.locks === 'none' || DECIDED.includes(work.phase)) return;
   armHeartBeat(caller, host, ctx);
   const primary = work.mutations[0]?.key ?? '';
   const isPessimistic = work.forUpdateTs !== undefined;
   if (!isPessimistic && work.phase === 'prewrite' && work.items[0]?.state !== 'done') return;
   // Only one heartbeat is in flight, as in client-go. More would queue at a slow store, ahead of the commit.
-  if (work.isBeating) return;
-  caller.work = { ...workOf(caller), isBeating: true } satisfies TxnWork;
+  if (work.isHeartbeatInFlight) return;
+  caller.work = { ...workOf(caller), isHeartbeatInFlight: true } satisfies TxnWork;
   ctx.sometimes('txn.lock-ttl-extended');
   const adviseTtlMs = work.options.lockTtlMs + ageMs(work, ctx);
   send(
@@ -39,5 +39,5 @@ export function heartBeat(caller: TxnCaller, host: TxnHost, ctx: ActorContext): 
 }
 
 export function onHeartBeatEnded(caller: TxnCaller): void {
-  caller.work = { ...workOf(caller), isBeating: false } satisfies TxnWork;
+  caller.work = { ...workOf(caller), isHeartbeatInFlight: false } satisfies TxnWork;
 }

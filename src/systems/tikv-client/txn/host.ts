@@ -8,7 +8,7 @@ import type { CallSpec } from '../call.ts';
 import type { Caller } from '../caller.ts';
 
 /** An operation's outcome: it took effect, it certainly did not, or that is unknown. */
-export type Ending = 'acked' | 'failed' | 'unknown';
+export type TxnOutcome = 'acked' | 'failed' | 'unknown';
 
 /** Describes how to run a transaction. Immutable. */
 export interface TxnPlan {
@@ -100,5 +100,5 @@ export interface TxnHost {
   /** Returns a new caller that takes over this one's state and continues in the background, or null if the host must not write any more. */
   background(caller: TxnCaller, ctx: ActorContext): TxnCaller | null;
   trace(caller: TxnCaller, event: TxnEvent, ctx: ActorContext): void;
-  end(caller: TxnCaller, how: Ending, ctx: ActorContext): void;
+  end(caller: TxnCaller, how: TxnOutcome, ctx: ActorContext): void;
 }

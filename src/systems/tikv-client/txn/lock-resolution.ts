@@ -6,7 +6,7 @@ import type { KvBody } from './send.ts';
 
 /** The state of resolving another transaction's lock. Immutable. */
 export interface LockResolution {
-  readonly phase: 'status' | 'secondaries' | 'telling';
+  readonly phase: 'status' | 'secondaries' | 'resolving';
   /** The encountered lock. For an expired async commit, its fields other than the key are then taken from the primary lock. */
   readonly lock: LockInfo;
   /** The keys whose locks are resolved once the transaction's outcome is known. */
@@ -14,36 +14,36 @@ export interface LockResolution {
   /** True to resolve the transaction's locks in the whole Region. Writers do so, since their next attempt would meet the next lock. */
   readonly clearsRegion?: boolean;
   /** The number of outstanding responses. */
-  readonly left: number;
+  readonly pendingResponses: number;
   /** The number of secondaries found locked so far. */
   readonly locked: number;
   /**
-   * The commit ts as far as it is known. In phase `telling`, which resolves the locks, TS_ZERO means that the transaction is rolled back.
+   * The commit ts as far as it is known. In phase `resolving`, TS_ZERO means that the transaction is rolled back.
    */
   readonly commitTs: Ts;
 }
 
 /** A request about one key. */
-export interface Ask {
+export interface KeyRequest {
   readonly key: string;
   readonly body: KvBody;
 }
 
 export interface Step {
   readonly resolution: LockResolution;
-  readonly asks: readonly Ask[];
+  readonly requests: readonly KeyRequest[];
 }
 
 /**
  * Starts to resolve a lock, by checking its transaction's status (client-go, LockResolver):
  *
  *     status ─┬─ alive, or its primary is not there yet ─▶ null
- *             ├─ committed, or rolled back because its TTL expired ─▶ telling ─▶ every lock is resolved
- *             └─ async commit whose TTL expired ─▶ secondaries ─▶ telling
+ *             ├─ committed, or rolled back because its TTL expired ─▶ resolving ─▶ every lock is resolved
+ *             └─ async commit whose TTL expired ─▶ secondaries ─▶ resolving
  *
  * `callerStartTs` is a reader's start ts, above which the transaction's min commit ts is pushed, or TS_ZERO for a writer.
  */
-export function inquire(lock: LockInfo, callerStartTs: Ts, nowTs: Ts): Step {
+export function beginResolution(lock: LockInfo, callerStartTs: Ts, nowTs: Ts): Step {
   const { primary, startTs, key } = lock;
   const body: KvBody = {
     kind: 'kv.check-txn-status',
@@ -59,11 +59,11 @@ export function inquire(lock: LockInfo, callerStartTs: Ts, nowTs: Ts): Step {
     phase: 'status',
     lock,
     keys: [key],
-    left: 1,
+    pendingResponses: 1,
     locked: 0,
     commitTs: TS_ZERO,
   };
-  return { resolution, asks: [{ key: primary, body }] };
+  return { resolution, requests: [{ key: primary, body }] };
 }
 
 /** Returns the next step after a status check, or null if the transaction is alive or its primary is not written yet. */
@@ -73,7 +73,7 @@ export function onStatus(
   nowTs: Ts,
 ): Step | null {
   const { lock: primary, commitTs, rolledBack } = status;
-  if (commitTs > TS_ZERO || rolledBack) return tellMet(resolution, commitTs);
+  if (commitTs > TS_ZERO || rolledBack) return resolveEncountered(resolution, commitTs);
   if (primary === null || !primary.asyncCommit || !isTtlExpired(primary.startTs, primary.ttlMs, nowTs))
     return null;
   const { secondaries, startTs, minCommitTs } = primary;
@@ -81,53 +81,53 @@ export function onStatus(
     ...resolution,
     phase: 'secondaries',
     lock: { ...primary, key: resolution.lock.key },
-    left: secondaries.length,
+    pendingResponses: secondaries.length,
     locked: 0,
     commitTs: minCommitTs,
   };
   if (secondaries.length === 0) return decide(asked);
-  const asks = secondaries.map((key): Ask => ({
+  const requests = secondaries.map((key): KeyRequest => ({
     key,
     body: { kind: 'kv.check-secondary-locks', keys: [key], startTs },
   }));
-  return { resolution: asked, asks };
+  return { resolution: asked, requests };
 }
 
 export function onSecondary(before: LockResolution, answer: KvCheckSecondaryLocksResponse): Step {
   const committed = answer.commitTs > TS_ZERO;
   const resolution: LockResolution = {
     ...before,
-    left: before.left - 1,
+    pendingResponses: before.pendingResponses - 1,
     // A committed secondary proves that all secondaries were locked.
     locked: before.locked + (committed ? before.lock.secondaries.length : answer.locked),
     commitTs: committed ? answer.commitTs : maxTs(before.commitTs, answer.minCommitTs),
   };
-  return resolution.left === 0 ? decide(resolution) : { resolution, asks: [] };
+  return resolution.pendingResponses === 0 ? decide(resolution) : { resolution, requests: [] };
 }
 
-/** Counts the response for one resolved key. `left` reaches 0 when all are resolved. */
+/** Counts the response for one resolved key. `pendingResponses` reaches 0 when all are resolved. */
 export function onKeyResolved(resolution: LockResolution): LockResolution {
-  return { ...resolution, left: resolution.left - 1 };
+  return { ...resolution, pendingResponses: resolution.pendingResponses - 1 };
 }
 
 /** Decides an async commit: it is committed if all its keys are locked, and is rolled back if one lock is missing. */
 function decide(resolution: LockResolution): Step {
   const { primary, secondaries } = resolution.lock;
   const all = resolution.locked >= secondaries.length;
-  return tell(resolution, all ? resolution.commitTs : TS_ZERO, [primary, ...secondaries]);
+  return resolveKeys(resolution, all ? resolution.commitTs : TS_ZERO, [primary, ...secondaries]);
 }
 
 /** Resolves the encountered locks (client-go: txnkv/txnlock/lock_resolver.go, resolveLock and resolvePessimisticLock). */
-function tellMet(resolution: LockResolution, commitTs: Ts): Step {
+function resolveEncountered(resolution: LockResolution, commitTs: Ts): Step {
   const { lock, keys, clearsRegion = false } = resolution;
   // The status check has already removed a pessimistic primary lock, and client-go then does not clear the Region.
   if (!clearsRegion || (lock.isPessimistic && lock.key === lock.primary))
-    return tell(resolution, commitTs, keys);
+    return resolveKeys(resolution, commitTs, keys);
   const isOneEnough = lock.isPessimistic === true || keys.length >= RESOLVE_LITE_KEYS;
-  return tell(resolution, commitTs, isOneEnough ? [lock.key] : keys, { wholeRegion: true });
+  return resolveKeys(resolution, commitTs, isOneEnough ? [lock.key] : keys, { wholeRegion: true });
 }
 
-function tell(
+function resolveKeys(
   resolution: LockResolution,
   commitTs: Ts,
   keys: readonly string[],
@@ -140,7 +140,7 @@ function tell(
       ? { kind: 'kv.pessimistic-rollback', startTs, keys: [key], ...scope }
       : { kind: 'kv.resolve-lock', startTs, commitTs, keys: [key], ...scope };
   return {
-    resolution: { ...resolution, phase: 'telling', keys, left: keys.length, commitTs },
-    asks: keys.map((key) => ({ key, body: bodyOf(key) })),
+    resolution: { ...resolution, phase: 'resolving', keys, pendingResponses: keys.length, commitTs },
+    requests: keys.map((key) => ({ key, body: bodyOf(key) })),
   };
 }

@@ -54,7 +54,7 @@ export function onLocked(
       : before.mutations.map((each) => (found.has(each.key) ? { ...each, lockTs } : each));
   const work = withItem({ ...before, values, mutations, locks: 'pessimistic' }, index, {
     state: 'done',
-    obstacle: null,
+    resolution: null,
   });
   caller.work = work;
   const isRepeated = lockTs !== undefined && lockTs > forUpdateTs && host.repeatsWithFreshTs;
@@ -72,7 +72,13 @@ export function onLockConflict(caller: TxnCaller, host: TxnHost, ctx: ActorConte
   const lacking = work.items.flatMap(({ state, writes }) => (state === 'done' ? [] : writes));
   host.cancel(caller);
   const queue = [...lacking, ...work.queue];
-  caller.work = { ...work, phase: 'for-update-ts', items: [], queue, isBeating: false } satisfies TxnWork;
+  caller.work = {
+    ...work,
+    phase: 'for-update-ts',
+    items: [],
+    queue,
+    isHeartbeatInFlight: false,
+  } satisfies TxnWork;
   askTs(caller, host, ctx);
 }
 

@@ -5,7 +5,7 @@ import type { KvCheckSecondaryLocksResponse, KvCheckTxnStatusResponse, LockInfo 
 import { backoffUs } from '../backoff.ts';
 import type { TxnCaller, TxnHost } from './host.ts';
 import {
-  inquire,
+  beginResolution,
   onSecondary as secondaryAnswered,
   onStatus as statusAnswered,
   onKeyResolved as keyTold,
@@ -27,7 +27,7 @@ import type { TxnWork } from './work.ts';
 export type Next = 'wait' | 'retry' | 'late';
 
 /** Starts to resolve the locks of the first lock's transaction. Locks of other transactions are left to the next attempt. */
-export function onObstacle(
+export function onLocksEncountered(
   caller: TxnCaller,
   index: number,
   locks: readonly [LockInfo, ...LockInfo[]],
@@ -38,7 +38,7 @@ export function onObstacle(
   const [lock] = locks;
   host.trace(caller, { type: 'blocked', key: lock.key, lockTs: lock.startTs }, ctx);
   caller.work = withItem(work, index, { state: 'blocked' });
-  const { resolution, asks } = inquire(
+  const { resolution, requests } = beginResolution(
     lock,
     work.phase === 'read' ? work.startTs : TS_ZERO,
     nowTs(work, ctx),
@@ -46,10 +46,10 @@ export function onObstacle(
   const keys = locks
     .filter(({ startTs, isPessimistic }) => startTs === lock.startTs && isPessimistic === lock.isPessimistic)
     .map(({ key }) => key);
-  take(
+  applyResolutionStep(
     caller,
     index,
-    { resolution: { ...resolution, keys, clearsRegion: work.phase !== 'read' }, asks },
+    { resolution: { ...resolution, keys, clearsRegion: work.phase !== 'read' }, requests },
     host,
     ctx,
   );
@@ -63,11 +63,11 @@ export function onStatus(
   ctx: ActorContext,
 ): Next {
   const work = workOf(caller);
-  const obstacle = work.items[index]?.obstacle ?? null;
+  const obstacle = work.items[index]?.resolution ?? null;
   if (obstacle === null) return 'wait';
   const step = statusAnswered(obstacle, status, nowTs(work, ctx));
   if (step !== null) {
-    take(caller, index, step, host, ctx);
+    applyResolutionStep(caller, index, step, host, ctx);
     return 'wait';
   }
   // Retry without a backoff, because a request for a pessimistic lock waits at the store.
@@ -89,36 +89,36 @@ export function onSecondary(
   host: TxnHost,
   ctx: ActorContext,
 ): void {
-  const obstacle = workOf(caller).items[index]?.obstacle ?? null;
+  const obstacle = workOf(caller).items[index]?.resolution ?? null;
   ctx.sometimes('txn.async-commit-recovered');
-  if (obstacle !== null) take(caller, index, secondaryAnswered(obstacle, answer), host, ctx);
+  if (obstacle !== null) applyResolutionStep(caller, index, secondaryAnswered(obstacle, answer), host, ctx);
 }
 
 export function onKeyResolved(caller: TxnCaller, index: number): Next {
   const work = workOf(caller);
-  const before = work.items[index]?.obstacle ?? null;
+  const before = work.items[index]?.resolution ?? null;
   if (before === null) return 'wait';
   const obstacle = keyTold(before);
-  caller.work = withItem(work, index, { obstacle });
-  return obstacle.left === 0 ? 'retry' : 'wait';
+  caller.work = withItem(work, index, { resolution: obstacle });
+  return obstacle.pendingResponses === 0 ? 'retry' : 'wait';
 }
 
 /** Stores the new state of a lock's resolution, and sends its requests. */
-function take(
+function applyResolutionStep(
   caller: TxnCaller,
   index: number,
-  { resolution, asks }: Step,
+  { resolution, requests }: Step,
   host: TxnHost,
   ctx: ActorContext,
 ): void {
   const { lock, phase, commitTs } = resolution;
-  if (phase === 'telling') {
+  if (phase === 'resolving') {
     ctx.sometimes('txn.lock-committed-by-other', commitTs !== TS_ZERO);
     ctx.sometimes('txn.lock-rolled-back-by-other', commitTs === TS_ZERO);
     host.trace(caller, { type: 'resolved', key: lock.key, lockTs: lock.startTs, commitTs }, ctx);
   }
-  caller.work = withItem(workOf(caller), index, { obstacle: resolution });
-  for (const { key, body } of asks) send(caller, index, key, body, host, ctx);
+  caller.work = withItem(workOf(caller), index, { resolution });
+  for (const { key, body } of requests) send(caller, index, key, body, host, ctx);
 }
 
 /** Backs off before retrying a locked key, at most until the lock expires. */

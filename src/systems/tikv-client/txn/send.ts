@@ -6,7 +6,7 @@ import type { KvGet, TxnCommandMessage, Unrouted } from '../../tikv/msg.ts';
 import type { CallSpec } from '../call.ts';
 import type { TxnCaller, TxnHost } from './host.ts';
 import { KEY_BYTES, totalBytes } from './sizes.ts';
-import { FRESH } from './work.ts';
+import { INITIAL_WORK } from './work.ts';
 import type { TxnWork } from './work.ts';
 
 /** Helpers that all phases of a transaction share, for sending requests and reading its state. */
@@ -56,5 +56,5 @@ export function nowTs(work: TxnWork, ctx: ActorContext): Ts {
 }
 
 export function workOf(caller: TxnCaller): TxnWork {
-  return (caller.work ?? FRESH) as TxnWork;
+  return (caller.work ?? INITIAL_WORK) as TxnWork;
 }

@@ -16,11 +16,11 @@ import { armHeartBeat, heartBeat, onHeartBeatEnded } from './heartbeats.ts';
 import type { Progress, TxnCaller, TxnHost, TxnWrite } from './host.ts';
 import { lockWaitLeftUs } from './lock-request.ts';
 import { beginLocking, onForUpdateTs, onLockConflict, onLocked, withLockTs } from './locking.ts';
-import { onObstacle, onSecondary, onStatus, onKeyResolved } from './obstacles.ts';
+import { onLocksEncountered, onSecondary, onStatus, onKeyResolved } from './obstacles.ts';
 import type { Next } from './obstacles.ts';
 import { ageMs, workOf } from './send.ts';
 import { commitOptions } from './sizes.ts';
-import { allDone, FRESH, readItems, withItem } from './work.ts';
+import { allDone, INITIAL_WORK, readItems, withItem } from './work.ts';
 import type { TxnWork } from './work.ts';
 
 /** A store's response to a transactional request, after the client has handled its Region errors. */
@@ -32,7 +32,7 @@ type KvAnswer = Answer & TxnResponse;
  */
 export const transaction = {
   begin(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
-    caller.work = { ...FRESH, retriesUntilUs: caller.deadlineUs } satisfies TxnWork;
+    caller.work = { ...INITIAL_WORK, retriesUntilUs: caller.deadlineUs } satisfies TxnWork;
     askTs(caller, host, ctx);
   },
 
@@ -63,7 +63,7 @@ export const transaction = {
         return;
       case 'kv.pessimistic-rollback-response':
         if (phase === 'lock' || phase === 'prewrite')
-          follow(caller, index, onKeyResolved(caller, index), host, ctx);
+          takeNextStep(caller, index, onKeyResolved(caller, index), host, ctx);
         else onRolledBack(caller, index, host, ctx);
         return;
       case 'kv.get-response':
@@ -85,13 +85,13 @@ export const transaction = {
         else onRolledBack(caller, index, host, ctx);
         return;
       case 'kv.check-txn-status-response':
-        follow(caller, index, onStatus(caller, index, response, host, ctx), host, ctx);
+        takeNextStep(caller, index, onStatus(caller, index, response, host, ctx), host, ctx);
         return;
       case 'kv.check-secondary-locks-response':
         onSecondary(caller, index, response, host, ctx);
         return;
       case 'kv.resolve-lock-response':
-        follow(caller, index, onKeyResolved(caller, index), host, ctx);
+        takeNextStep(caller, index, onKeyResolved(caller, index), host, ctx);
         return;
       case 'kv.txn-heart-beat-response':
         onHeartBeatEnded(caller);
@@ -104,7 +104,7 @@ export const transaction = {
     else giveUp(caller, error, host, ctx);
   },
 
-  onScattered(caller: TxnCaller, call: Call, range: KeyRange, host: TxnHost, ctx: ActorContext): void {
+  onSpansRegions(caller: TxnCaller, call: Call, range: KeyRange, host: TxnHost, ctx: ActorContext): void {
     regroup(caller, call.spec.tag, range, host, ctx);
   },
 
@@ -175,7 +175,7 @@ function onRead(
 ): void {
   const before = workOf(caller);
   const values = before.values.with(index - before.items.length, value);
-  const work = withItem({ ...before, values }, index, { state: 'done', obstacle: null });
+  const work = withItem({ ...before, values }, index, { state: 'done', resolution: null });
   caller.work = work;
   if (allDone(work)) onAllRead(caller, host, ctx);
 }
@@ -194,7 +194,8 @@ function onLockError(caller: TxnCaller, call: Call, error: KeyError, host: TxnHo
   if (error.type === 'WriteConflict') onLockConflict(caller, host, ctx);
   else if (error.type === 'GCTooEarly') giveUp(caller, ['failure.gc-too-early', error.safePoint], host, ctx);
   else if (error.type !== 'KeyIsLocked') rollback(caller, ['failure.error', error.type], true, host, ctx);
-  else if (lockWaitLeftUs(work, host, ctx) > 0) onObstacle(caller, call.spec.tag, [error.lock], host, ctx);
+  else if (lockWaitLeftUs(work, host, ctx) > 0)
+    onLocksEncountered(caller, call.spec.tag, [error.lock], host, ctx);
   else rollback(caller, ['failure.error', 'LockWaitTimeout'], false, host, ctx);
 }
 
@@ -257,7 +258,7 @@ function onPrewritten(
     return;
   }
   const known = { ...before, commitTs, minCommitTs: maxTs(before.minCommitTs, response.minCommitTs) };
-  const work = withItem(known, index, { state: 'done', obstacle: null });
+  const work = withItem(known, index, { state: 'done', resolution: null });
   caller.work = work;
   if (!allDone(work)) {
     sendBatches(caller, host, ctx);
@@ -266,7 +267,7 @@ function onPrewritten(
   // An async commit is committed as soon as all its keys are prewritten.
   if (work.options.asyncCommit || commitTs !== TS_ZERO) {
     caller.work = { ...work, commitTs: commitTs === TS_ZERO ? work.minCommitTs : commitTs } satisfies TxnWork;
-    tellCommitted(caller, work.options.asyncCommit ? 'async' : 'onePc', host, ctx);
+    reportCommitted(caller, work.options.asyncCommit ? 'async' : 'onePc', host, ctx);
     beginPhase(caller, 'secondaries', host, ctx);
     return;
   }
@@ -276,7 +277,7 @@ function onPrewritten(
 
 function endInOnePhase(caller: TxnCaller, commitTs: Ts, host: TxnHost, ctx: ActorContext): void {
   caller.work = { ...workOf(caller), commitTs } satisfies TxnWork;
-  tellCommitted(caller, 'onePc', host, ctx);
+  reportCommitted(caller, 'onePc', host, ctx);
   host.end(caller, 'acked', ctx);
 }
 
@@ -293,7 +294,7 @@ function onCommitted(caller: TxnCaller, index: number, host: TxnHost, ctx: Actor
   const work = withItem(workOf(caller), index, { state: 'done' });
   const isDecided = work.phase === 'commit' && (host.primaryFirst || allDone(work));
   caller.work = isDecided ? ({ ...work, phase: 'secondaries' } satisfies TxnWork) : work;
-  if (isDecided) tellCommitted(caller, 'twoPc', host, ctx);
+  if (isDecided) reportCommitted(caller, 'twoPc', host, ctx);
   ctx.sometimes('txn.primary-committed-alone', isDecided && !allDone(work));
   if (allDone(work)) host.end(caller, 'acked', ctx);
   else sendBatches(caller, host, ctx);
@@ -319,7 +320,7 @@ function onCommitError(
   if (error.type === 'CommitTsExpired') {
     ctx.sometimes('txn.commit-ts-pushed');
     host.cancel(caller);
-    caller.work = { ...work, phase: 'commit-ts', isBeating: false } satisfies TxnWork;
+    caller.work = { ...work, phase: 'commit-ts', isHeartbeatInFlight: false } satisfies TxnWork;
     askTs(caller, host, ctx);
     return;
   }
@@ -328,7 +329,12 @@ function onCommitError(
   rollback(caller, ['failure.error', error.type], true, host, ctx);
 }
 
-function tellCommitted(caller: TxnCaller, protocol: CommitProtocol, host: TxnHost, ctx: ActorContext): void {
+function reportCommitted(
+  caller: TxnCaller,
+  protocol: CommitProtocol,
+  host: TxnHost,
+  ctx: ActorContext,
+): void {
   const { startTs, commitTs, mutations } = workOf(caller);
   const keys = mutations.map((mutation) => mutation.key);
   host.trace(caller, { type: 'committed', startTs, commitTs, keys, protocol }, ctx);
@@ -351,7 +357,7 @@ function onKeyError(
     // ts anyway (client-go: txnkv/transaction/prewrite.go).
     if (phase === 'prewrite' && [lock, ...others].some((each) => each.startTs > startTs))
       rollback(caller, ['failure.error', 'WriteConflict'], true, host, ctx);
-    else onObstacle(caller, index, [lock, ...others], host, ctx);
+    else onLocksEncountered(caller, index, [lock, ...others], host, ctx);
     return;
   }
   if (error.type === 'GCTooEarly') {
@@ -374,7 +380,7 @@ function rollback(
   // Other keys may still await a prewrite or a status check, and the next attempt would mistake those responses for its own (client-go:
   // txnkv/transaction/2pc.go, batchExecutor.process cancels the other batches at the first error).
   host.cancel(caller);
-  caller.work = { ...work, error, again } satisfies TxnWork;
+  caller.work = { ...work, error, mayRetry: again } satisfies TxnWork;
   if (work.mutations.length === 0) abort(caller, host, ctx);
   else beginPhase(caller, 'rollback', host, ctx);
 }
@@ -389,14 +395,15 @@ function onRolledBack(caller: TxnCaller, index: number, host: TxnHost, ctx: Acto
 }
 
 function abort(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
-  const { startTs, error, again, retriesUntilUs } = workOf(caller);
-  const isRetried = again && host.planOf(caller).ending === undefined && ctx.monotonicUs() < retriesUntilUs;
+  const { startTs, error, mayRetry, retriesUntilUs } = workOf(caller);
+  const isRetried =
+    mayRetry && host.planOf(caller).ending === undefined && ctx.monotonicUs() < retriesUntilUs;
   host.trace(caller, { type: 'conflict', startTs, error, isRetried }, ctx);
   if (!isRetried) {
     host.end(caller, 'failed', ctx);
     return;
   }
-  caller.work = { ...FRESH, retriesUntilUs } satisfies TxnWork;
+  caller.work = { ...INITIAL_WORK, retriesUntilUs } satisfies TxnWork;
   askTs(caller, host, ctx);
 }
 
@@ -413,8 +420,8 @@ function giveUp(caller: TxnCaller, error: ClientFailure, host: TxnHost, ctx: Act
   }
   const { asyncCommit, onePc } = work.options;
   const mayBeOnePc = onePc && work.locks === 'prewritten';
-  const doubtful = phase === 'commit' || (phase === 'prewrite' && asyncCommit) || mayBeOnePc;
-  const how = doubtful && caller.undetermined ? 'unknown' : 'failed';
+  const mayHaveCommitted = phase === 'commit' || (phase === 'prewrite' && asyncCommit) || mayBeOnePc;
+  const how = mayHaveCommitted && caller.undetermined ? 'unknown' : 'failed';
   ctx.sometimes('txn.outcome-unknown', how === 'unknown');
   host.trace(caller, { type: how === 'unknown' ? 'unknown' : 'aborted', startTs, error }, ctx);
   // Roll back in the background, or the locks would block others and hold back the resolved ts until they expire (client-go:
@@ -426,7 +433,7 @@ function giveUp(caller: TxnCaller, error: ClientFailure, host: TxnHost, ctx: Act
 }
 
 /** Takes the next step for a blocked key: retries it, gives up, or keeps waiting. */
-function follow(caller: TxnCaller, index: number, next: Next, host: TxnHost, ctx: ActorContext): void {
+function takeNextStep(caller: TxnCaller, index: number, next: Next, host: TxnHost, ctx: ActorContext): void {
   if (next === 'retry') retryItem(caller, index, host, ctx);
   else if (next === 'late') giveUp(caller, ['failure.error', 'KeyIsLocked'], host, ctx);
 }
@@ -435,6 +442,6 @@ function follow(caller: TxnCaller, index: number, next: Next, host: TxnHost, ctx
 
 /** Sends an item's request again, after the blocking lock was resolved or a backoff has ended. */
 function retryItem(caller: TxnCaller, index: number, host: TxnHost, ctx: ActorContext): void {
-  caller.work = withItem(workOf(caller), index, { state: 'open', obstacle: null });
+  caller.work = withItem(workOf(caller), index, { state: 'open', resolution: null });
   sendItem(caller, index, host, ctx);
 }

@@ -15,7 +15,7 @@ export interface Item {
   readonly writes: readonly TxnWrite[];
   readonly state: 'open' | 'done' | 'blocked' | 'asleep';
   /** The resolution of the lock that blocks this item, or null. */
-  readonly obstacle: LockResolution | null;
+  readonly resolution: LockResolution | null;
 }
 
 /**
@@ -64,18 +64,18 @@ export interface TxnWork {
   /** The number of backoffs on locks so far. */
   readonly waits: number;
   /** The time of the next heartbeat to the primary (monotonic µs). */
-  readonly beatUs: number;
+  readonly nextHeartbeatUs: number;
   /** True if a heartbeat is in flight. */
-  readonly isBeating: boolean;
+  readonly isHeartbeatInFlight: boolean;
   /** The reason for the rollback. */
   readonly error: ClientFailure;
   /** True if the transaction may be retried after the rollback. */
-  readonly again: boolean;
+  readonly mayRetry: boolean;
   /** The time until which the transaction is restarted after a conflict (monotonic µs). */
   readonly retriesUntilUs: number;
 }
 
-export const FRESH: TxnWork = {
+export const INITIAL_WORK: TxnWork = {
   phase: 'start-ts',
   startTs: TS_ZERO,
   startedUs: 0,
@@ -94,10 +94,10 @@ export const FRESH: TxnWork = {
   commitTs: TS_ZERO,
   bypass: [],
   waits: 0,
-  beatUs: 0,
-  isBeating: false,
+  nextHeartbeatUs: 0,
+  isHeartbeatInFlight: false,
   error: ['failure.rolled-back'],
-  again: false,
+  mayRetry: false,
   retriesUntilUs: 0,
 };
 
@@ -108,7 +108,7 @@ export function waitsForTs({ phase }: TxnWork): boolean {
 }
 
 export function readItems(keys: readonly string[]): Item[] {
-  return keys.map((key) => ({ key, writes: [], state: 'open', obstacle: null }));
+  return keys.map((key) => ({ key, writes: [], state: 'open', resolution: null }));
 }
 
 export function withItem(work: TxnWork, index: number, change: Partial<Item>): TxnWork {
@@ -122,10 +122,10 @@ export function allDone(work: TxnWork): boolean {
 /** Returns the locks that a caller waits for, or none if it is not running a transaction. */
 export function awaitedLocks(work: Partial<TxnWork> | null): AwaitedReply[] {
   const items = work?.startTs === undefined ? [] : (work.items ?? []);
-  const met = items.flatMap(({ state, obstacle }): AwaitedReply[] =>
-    obstacle === null || (state !== 'asleep' && state !== 'blocked')
+  const met = items.flatMap(({ state, resolution }): AwaitedReply[] =>
+    resolution === null || (state !== 'asleep' && state !== 'blocked')
       ? []
-      : [{ on: 'lock', key: obstacle.lock.key, startTs: obstacle.lock.startTs }],
+      : [{ on: 'lock', key: resolution.lock.key, startTs: resolution.lock.startTs }],
   );
   return work?.phase === 'lock' ? [...met, { on: 'grant', startTs: work.startTs ?? TS_ZERO }] : met;
 }

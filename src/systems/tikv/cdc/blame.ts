@@ -7,21 +7,26 @@ import type { Downstream } from './delegate.ts';
 import type { CdcEndpoint } from './endpoint.ts';
 
 /** A resolved ts counts as stalled if it has not advanced for this long, which is several rounds. */
-const HELD_US = 500_000;
+const STALLED_US = 500_000;
 
 /**
  * Returns what holds back the Region's resolved ts and for how long, or null if only the interval between rounds does. The first reason in
  * this order wins: a subscription is not initialized, the round has no timestamp or quorum, a write or lock is pending, the channel or the
  * endpoint has a backlog.
  */
-export function blame(s: Store, cdc: CdcEndpoint, peer: Peer, nowUs: number): ResolvedTsHoldReason | null {
+export function holdReason(
+  s: Store,
+  cdc: CdcEndpoint,
+  peer: Peer,
+  nowUs: number,
+): ResolvedTsHoldReason | null {
   const { id } = peer.region;
   const subscriptions = cdc.subscriptions(id);
   for (const each of subscriptions) if (each.state !== 'normal') return scanning(cdc, each, id, nowUs);
-  const stillUs = stillSince(subscriptions, nowUs);
+  const stalledUs = stalledForUs(subscriptions, nowUs);
   const { lastRound } = cdc;
-  if (lastRound.withoutTs) return ['held.no-timestamp', stillUs];
-  if (lastRound.unconfirmed.includes(id)) return ['held.no-quorum', stillUs];
+  if (lastRound.withoutTs) return ['held.no-timestamp', stalledUs];
+  if (lastRound.unconfirmed.includes(id)) return ['held.no-quorum', stalledUs];
   const guard = lastRound.heldBy;
   if (guard !== null) return ['held.memory-lock', guard.key, guard.region, s.storeId, nowUs - guard.sinceUs];
   const write = lastRound.unapplied.find(({ region }) => region === id);
@@ -31,8 +36,8 @@ export function blame(s: Store, cdc: CdcEndpoint, peer: Peer, nowUs: number): Re
     return ['held.transaction-lock', lock.startTs, decodeRawKey(lock.key), nowUs - lock.sinceUs];
   for (const subscription of subscriptions) {
     const { tasks, messages } = cdc.backlog(id, subscription);
-    if (messages > 0) return ['held.feed-congested', messages, subscription.capture, stillUs];
-    if (tasks > 0 && stillUs > 0) return ['held.endpoint-busy', tasks, stillUs];
+    if (messages > 0) return ['held.feed-congested', messages, subscription.capture, stalledUs];
+    if (tasks > 0 && stalledUs > 0) return ['held.endpoint-busy', tasks, stalledUs];
   }
   return null;
 }
@@ -51,8 +56,8 @@ function scanning(
 }
 
 /** Returns the time since any subscriber's resolved ts last advanced, or 0 if that is too short to count as stalled. */
-function stillSince(subscriptions: readonly Downstream[], nowUs: number): number {
+function stalledForUs(subscriptions: readonly Downstream[], nowUs: number): number {
   let risenUs = 0;
-  for (const each of subscriptions) if (each.risenUs > risenUs) risenUs = each.risenUs;
-  return risenUs === 0 || nowUs - risenUs < HELD_US ? 0 : nowUs - risenUs;
+  for (const each of subscriptions) if (each.advancedUs > risenUs) risenUs = each.advancedUs;
+  return risenUs === 0 || nowUs - risenUs < STALLED_US ? 0 : nowUs - risenUs;
 }

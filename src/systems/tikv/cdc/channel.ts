@@ -56,7 +56,7 @@ export class Channels {
     return this.byStream.get(stream)?.messages.length ?? 0;
   }
 
-  send(stream: StreamId, untold: EventFeedMessage, ctx: ActorContext): void {
+  send(stream: StreamId, untagged: EventFeedMessage, ctx: ActorContext): void {
     let channel = this.byStream.get(stream);
     if (channel === undefined) {
       // The name of a stream of schema changes itself contains a slash.
@@ -66,7 +66,7 @@ export class Channels {
       this.byStream.set(stream, channel);
     }
     const { to, own } = channel;
-    const message = own === undefined ? untold : { stream: own, ...untold };
+    const message = own === undefined ? untagged : { stream: own, ...untagged };
     if (channel.messages.length === 0 && channel.credit > 0) {
       channel.credit -= message.bytes;
       ctx.send(to, message);

@@ -27,7 +27,7 @@ export interface Downstream {
   /** The time at which the subscription was registered or, once it is `normal`, at which its scan ended. */
   readonly sinceUs: number;
   /** The time at which the subscription's resolved ts last advanced, or 0 if it never has. */
-  readonly risenUs: number;
+  readonly advancedUs: number;
   /** True to omit rows that a changefeed wrote to this cluster. */
   readonly filterLoop?: true | undefined;
 }

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { encodeRawKey } from '../../../model/key.ts';
 import type { CdcEventBatch } from '../msg.ts';
-import { listening, subscribe } from '../../testing/listener.ts';
+import { clusterWithListener, subscribe } from '../../testing/listener.ts';
 import { counter, TEST_CONFIG } from '../../testing/mini-cluster.ts';
 import type { MiniCluster, MiniOptions } from '../../testing/mini-cluster.ts';
 
@@ -20,13 +20,13 @@ const staleLeader: MiniOptions = {
 
 describe('the event feed', () => {
   it('scans only the newest version of each key, then says initialized, then publishes resolved ts', () => {
-    const { c, ear } = listening({ workloads: [counter(2, 10)] });
+    const { c, ear } = clusterWithListener({ workloads: [counter(2, 10)] });
     c.run(3);
     subscribe(c, 1, 1, 7);
     c.run(1);
     expect(ear.rows(7)).toHaveLength(20);
     expect(ear.rows(7).every((row) => row.value?.includes('=2') === true)).toBe(true);
-    const kinds = ear.heard.map((m) => {
+    const kinds = ear.received.map((m) => {
       if (m.kind === 'cdc.resolved') return 'resolved';
       return m.initialized ? 'initialized' : 'rows';
     });
@@ -35,7 +35,7 @@ describe('the event feed', () => {
   });
 
   it('sends each write that is applied after the snapshot exactly once, in order of the log', () => {
-    const { c, ear } = listening({ workloads: [{ ...counter(4, 50), thinkUs: 5_000 }] });
+    const { c, ear } = clusterWithListener({ workloads: [{ ...counter(4, 50), thinkUs: 5_000 }] });
     c.run(1.4);
     subscribe(c, 1, 1, 7);
     c.run(6);
@@ -45,23 +45,23 @@ describe('the event feed', () => {
   });
 
   it('ends with EpochNotMatch and the new Regions when the Region splits, and sends nothing after that', () => {
-    const { c, ear } = listening({ workloads: [{ ...counter(4, 50), thinkUs: 5_000 }] });
+    const { c, ear } = clusterWithListener({ workloads: [{ ...counter(4, 50), thinkUs: 5_000 }] });
     c.run(1.6);
     subscribe(c, 1, 1, 7);
     c.run(0.3);
     c.admin(1, { type: 'split', splitKeys: [encodeRawKey('m')] });
     c.run(2);
     expect(ear.errors(7)).toEqual(['EpochNotMatch']);
-    const last = ear.heard.filter((m) => m.kind === 'cdc.events' && m.requestId === 7).at(-1);
+    const last = ear.received.filter((m) => m.kind === 'cdc.events' && m.requestId === 7).at(-1);
     expect(
       last?.kind === 'cdc.events' && last.error?.type === 'EpochNotMatch' && last.error.regions.length,
     ).toBe(2);
-    const after = ear.heard.slice(ear.heard.indexOf(last as CdcEventBatch) + 1);
+    const after = ear.received.slice(ear.received.indexOf(last as CdcEventBatch) + 1);
     expect(after.filter((m) => m.kind === 'cdc.resolved' && m.requestIds.includes(7))).toEqual([]);
   });
 
   it('ends with NotLeader and a hint when leadership moves', () => {
-    const { c, ear } = listening({});
+    const { c, ear } = clusterWithListener({});
     c.run(1);
     subscribe(c, 1, 1, 7);
     c.run(0.5);
@@ -70,12 +70,12 @@ describe('the event feed', () => {
     expect(ear.errors(7)).toEqual(['NotLeader']);
     subscribe(c, 1, 1, 8);
     c.run(0.5);
-    const refusal = ear.heard.find((m) => m.kind === 'cdc.events' && m.requestId === 8);
+    const refusal = ear.received.find((m) => m.kind === 'cdc.events' && m.requestId === 8);
     expect(refusal?.kind === 'cdc.events' && refusal.error).toEqual({ type: 'NotLeader', leaderStore: 2 });
   });
 
   it('refuses a second subscription under the same request id, and a stale epoch', () => {
-    const { c, ear } = listening({});
+    const { c, ear } = clusterWithListener({});
     c.run(1);
     subscribe(c, 1, 1, 7);
     subscribe(c, 1, 1, 7);
@@ -84,7 +84,7 @@ describe('the event feed', () => {
   });
 
   it('publishes no resolved ts of a leader that its quorum has left', () => {
-    const { c, ear, violations } = listening(staleLeader);
+    const { c, ear, violations } = clusterWithListener(staleLeader);
     c.run(1.6);
     subscribe(c, 1, 1, 7);
     c.run(1);
@@ -98,7 +98,9 @@ describe('the event feed', () => {
   });
 
   it('holds data and resolved ts of a Region whose tasks stand still, and goes on with the others', () => {
-    const { c, ear, violations } = listening({ workloads: [{ ...counter(4, 40), thinkUs: 20_000 }] });
+    const { c, ear, violations } = clusterWithListener({
+      workloads: [{ ...counter(4, 40), thinkUs: 20_000 }],
+    });
     c.run(2.2);
     c.admin(1, { type: 'split', splitKeys: [] });
     c.run(0.3);
@@ -131,7 +133,7 @@ describe('the event feed', () => {
   });
 
   it('gets no confirmation from a store whose CheckLeader worker stands still', () => {
-    const { c, ear } = listening({});
+    const { c, ear } = clusterWithListener({});
     c.run(1);
     subscribe(c, 1, 1, 7);
     c.run(1);
@@ -151,7 +153,7 @@ describe('the event feed', () => {
   });
 
   it('does so without R-CHECK-LEADER, and the check says that a late write broke the promise', () => {
-    const { c, violations } = listening({ ...staleLeader, off: ['R-CHECK-LEADER'] });
+    const { c, violations } = clusterWithListener({ ...staleLeader, off: ['R-CHECK-LEADER'] });
     c.run(1.6);
     subscribe(c, 1, 1, 7);
     c.run(1);

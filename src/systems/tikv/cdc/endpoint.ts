@@ -21,14 +21,14 @@ import { onBatch } from './deltas.ts';
 import { endRegion, unsubscribe } from './end.ts';
 import type { TrackedLock } from '../resolved-ts/lock-tracker.ts';
 import type { RoundResult } from '../resolved-ts/min-ts.ts';
-import { publish, withoutHeld } from './publish.ts';
+import { publish, withoutPendingTasks } from './publish.ts';
 import { onCaptureFailed, onCaptureReady, register } from './register.ts';
 import { Rounds } from '../resolved-ts/rounds.ts';
 import type { Resolved } from '../resolved-ts/rounds.ts';
 import { initialize, onScan } from './scanner.ts';
 import { CdcState } from './state.ts';
 import { CHECK_LEADER_LANE } from './tasks.ts';
-import type { Question, Queued, ScanWork } from './tasks.ts';
+import type { CheckLeaderWork, QueuedTask, ScanWork } from './tasks.ts';
 import { deltaOf } from './txn-rows.ts';
 
 /**
@@ -161,13 +161,13 @@ export class CdcEndpoint implements RaftstoreObserver {
   /* ---- out of the FIFO -------------------------------------------------------------------------------------------- */
 
   worked(work: QueuedWork, ctx: ActorContext): void {
-    const done = work as Queued | ScanWork | Question;
+    const done = work as QueuedTask | ScanWork | CheckLeaderWork;
     if (done.kind === 'check-leader') this.rounds.answer(done.from, done.message, ctx);
     else if (done.kind === 'scan') onScan(this.c, done, ctx);
     else this.onTask(done, ctx);
   }
 
-  private onTask({ n, task }: Queued, ctx: ActorContext): void {
+  private onTask({ n, task }: QueuedTask, ctx: ActorContext): void {
     const { c } = this;
     c.queued--;
     c.waiting.delete(n);
@@ -192,7 +192,7 @@ export class CdcEndpoint implements RaftstoreObserver {
         onBatch(c, task.region, task.observeId, task.commands, ctx);
         return;
       case 'min-ts':
-        publish(c, { ...task, regions: withoutHeld(c, task.regions, n) }, ctx);
+        publish(c, { ...task, regions: withoutPendingTasks(c, task.regions, n) }, ctx);
         return;
     }
   }
@@ -233,7 +233,7 @@ export class CdcEndpoint implements RaftstoreObserver {
   }
 
   onCheckLeader(from: ProcessId, message: CheckLeader, ctx: ActorContext): void {
-    const work: Question = { kind: 'check-leader', from, message };
+    const work: CheckLeaderWork = { kind: 'check-leader', from, message };
     // The check only reads memory, so its cost is counted as part of the network round trip.
     ctx.enqueue(CHECK_LEADER_LANE, work, 0);
   }

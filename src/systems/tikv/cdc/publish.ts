@@ -28,7 +28,7 @@ export function publish(c: CdcState, { candidate, unapplied, regions }: Resolved
     for (const downstream of delegate.downstreams) {
       const ready = downstream.state === 'normal' || !c.rules.noRtsBeforeInit;
       if (!ready || ts <= downstream.resolvedTs) continue;
-      delegate.update(downstream.key, { resolvedTs: ts, risenUs: ctx.monotonicUs() });
+      delegate.update(downstream.key, { resolvedTs: ts, advancedUs: ctx.monotonicUs() });
       const { stream } = downstream;
       const name = `${ts} ${stream}`;
       let group = groups.get(name);
@@ -46,7 +46,11 @@ export function publish(c: CdcState, { candidate, unapplied, regions }: Resolved
 }
 
 /** Returns the `regions` that have no unfinished task queued before task `n` (R-FIFO-ENDPOINT). */
-export function withoutHeld(c: CdcState, regions: readonly RegionId[], n: number): readonly RegionId[] {
+export function withoutPendingTasks(
+  c: CdcState,
+  regions: readonly RegionId[],
+  n: number,
+): readonly RegionId[] {
   const held = new Set<RegionId>();
   for (const [task, region] of c.waiting) {
     if (task > n) break;

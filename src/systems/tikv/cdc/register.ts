@@ -46,7 +46,7 @@ export function register(c: CdcState, from: ProcessId, message: CdcRegister, ctx
       state: 'uninitialized',
       resolvedTs: TS_ZERO,
       sinceUs: ctx.monotonicUs(),
-      risenUs: 0,
+      advancedUs: 0,
       filterLoop: message.filterLoop,
     },
   ];

@@ -6,8 +6,8 @@ import type { Scan } from './delegate.ts';
 import { rowBytes, sendRows, sendTxnRows, txnBytes } from './event-feed.ts';
 import { hasCommits, readChunk } from './scan.ts';
 import type { ScanChunk } from './scan.ts';
-import type { CdcState, Turn } from './state.ts';
-import { wantedBy, sendLocks } from './txn-event-feed.ts';
+import type { CdcState, QueuedScan } from './state.ts';
+import { rowsForDownstream, sendLocks } from './txn-event-feed.ts';
 import { SCAN_LANE } from './tasks.ts';
 import type { ScanWork } from './tasks.ts';
 
@@ -21,7 +21,7 @@ const NO_ROOM_RETRY_US = 5_000;
 export function startScans(c: CdcState, ctx: ActorContext): void {
   const { scanConcurrency } = c.s.options.config.cdc;
   while (c.scanQueue.length > 0 && c.scanThreads.size < scanConcurrency) {
-    const { region, downstream, version } = c.scanQueue.shift() as Turn;
+    const { region, downstream, version } = c.scanQueue.shift() as QueuedScan;
     const peer = c.s.peers.get(region);
     const delegate = c.delegates.get(region);
     // A peer that has stepped down would never complete the read index, and so never release the thread. Its subscriptions are about to
@@ -72,7 +72,7 @@ function work(next: ScanWork, costUs: number, ctx: ActorContext): void {
 
 /** Runs one step of a scan: reads a chunk, or sends it after the delay that the store's shared scan speed limit imposes. */
 export function onScan(c: CdcState, { scan, chunk }: ScanWork, ctx: ActorContext): void {
-  if (!isWanted(c, scan)) {
+  if (!isSubscribed(c, scan)) {
     ctx.sometimes('cdc.subscription-ended-during-scan', true, scan.region);
     releaseThread(c, scan.downstream.key, ctx);
     return;
@@ -90,11 +90,11 @@ export function onScan(c: CdcState, { scan, chunk }: ScanWork, ctx: ActorContext
       ctx.reaches('cdc.scan-chunk-bytes', bytes, scan.region),
   );
   const now = ctx.monotonicUs();
-  const begin = c.scanPaidUntilUs > now ? c.scanPaidUntilUs : now;
-  c.scanPaidUntilUs = begin + Math.ceil((read.bytes * 1_000_000) / scanBytesPerS);
+  const begin = c.scanThrottledUntilUs > now ? c.scanThrottledUntilUs : now;
+  c.scanThrottledUntilUs = begin + Math.ceil((read.bytes * 1_000_000) / scanBytesPerS);
   work(
     { kind: 'scan', scan: { ...scan, cf: read.cf }, chunk: read },
-    endpointTaskUs + c.scanPaidUntilUs - now,
+    endpointTaskUs + c.scanThrottledUntilUs - now,
     ctx,
   );
 }
@@ -117,7 +117,7 @@ function sendChunk(c: CdcState, scan: Scan, chunk: ScanChunk, ctx: ActorContext)
   const done = chunk.next === null && !commits;
   const source = done ? 'end-of-scan' : 'scan';
   if (chunk.cf === 'default') sendRows(c, downstream, region, chunk.rows, source, ctx);
-  else sendTxnRows(c, downstream, region, wantedBy(chunk.txns, downstream), source, ctx);
+  else sendTxnRows(c, downstream, region, rowsForDownstream(chunk.txns, downstream), source, ctx);
   if (!done) {
     const next: Scan = commits
       ? { ...scan, cf: 'write', position: scan.range.startKey, rows }
@@ -132,7 +132,7 @@ function sendChunk(c: CdcState, scan: Scan, chunk: ScanChunk, ctx: ActorContext)
 }
 
 /** True if the scan should continue. Without R-NO-EVENT-AFTER-ERROR it continues after its subscription has ended (tikv#17248). */
-function isWanted(c: CdcState, scan: Scan): boolean {
+function isSubscribed(c: CdcState, scan: Scan): boolean {
   if (!c.rules.noEventAfterError) return true;
   const delegate = c.delegates.get(scan.region);
   return delegate !== undefined && delegate.find(scan.downstream.key) !== null;

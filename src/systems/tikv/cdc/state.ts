@@ -7,10 +7,10 @@ import type { Delegate } from './delegate.ts';
 import { cdcRules } from './rules.ts';
 import type { CdcRules } from './rules.ts';
 import { regionOf, TASK_LANE } from './tasks.ts';
-import type { Queued, Task } from './tasks.ts';
+import type { QueuedTask, Task } from './tasks.ts';
 
 /** A subscription whose Region is still to be observed and scanned. */
-export interface Turn {
+export interface QueuedScan {
   readonly region: RegionId;
   readonly downstream: number;
   /** The Region's epoch version, as the subscriber knows it. */
@@ -31,11 +31,11 @@ export class CdcState {
   waiting = new Map<number, RegionId>();
   private nextTask = 1;
   /** The subscriptions that wait for a scan thread, oldest first. */
-  scanQueue: Turn[] = [];
+  scanQueue: QueuedScan[] = [];
   /** By scan thread, the key of the subscription that uses it. */
   scanThreads = new Map<number, number>();
   /** The time (monotonic µs) until which the store's scans have used up their shared speed limit. */
-  scanPaidUntilUs = 0;
+  scanThrottledUntilUs = 0;
 
   constructor(store: Store) {
     this.s = store;
@@ -45,7 +45,7 @@ export class CdcState {
 
   enqueue(task: Task, ctx: ActorContext): void {
     this.queued++;
-    const work: Queued = { kind: 'task', n: this.nextTask++, task };
+    const work: QueuedTask = { kind: 'task', n: this.nextTask++, task };
     const region = regionOf(task);
     if (region !== null) this.waiting.set(work.n, region);
     const tag = region === null ? '' : workerTaskTagOfRegion(region);
@@ -63,7 +63,7 @@ export class CdcState {
     copy.nextTask = this.nextTask;
     copy.scanQueue = this.scanQueue.slice();
     copy.scanThreads = new Map(this.scanThreads);
-    copy.scanPaidUntilUs = this.scanPaidUntilUs;
+    copy.scanThrottledUntilUs = this.scanThrottledUntilUs;
     return copy;
   }
 }

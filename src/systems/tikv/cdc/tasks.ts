@@ -31,14 +31,14 @@ export type Task =
   | ({ readonly kind: 'min-ts' } & Resolved);
 
 /** A task with its sequence number in the FIFO. */
-export interface Queued {
+export interface QueuedTask {
   readonly kind: 'task';
   readonly n: number;
   readonly task: Task;
 }
 
 /** A CheckLeader request from another store, queued for the check-leader worker. */
-export interface Question {
+export interface CheckLeaderWork {
   readonly kind: 'check-leader';
   readonly from: ProcessId;
   readonly message: CheckLeader;

@@ -19,7 +19,7 @@ export function sendLocks(c: CdcState, scan: Scan, ctx: ActorContext): void {
     delegate.locks.prepare(c.rules.scanLocks ? locks : [], ctx.monotonicUs());
   }
   ctx.sometimes('cdc.scan-finds-lock', locks.length > 0, scan.region);
-  const mine = wantedBy(rows, scan.downstream);
+  const mine = rowsForDownstream(rows, scan.downstream);
   if (c.rules.scanLocks && mine.length > 0) sendTxnRows(c, scan.downstream, scan.region, mine, 'scan', ctx);
 }
 
@@ -33,7 +33,7 @@ export function broadcastTxns(
   if (txns.length === 0) return;
   for (const downstream of delegate.downstreams) {
     if (downstream.state === 'uninitialized') continue;
-    const mine = wantedBy(txns, downstream);
+    const mine = rowsForDownstream(txns, downstream);
     if (mine.length === 0) continue;
     if (c.channels.isCongested(txnBytes(mine))) {
       endRegion(c, delegate.region, delegate.observeId, { type: 'Congested' }, ctx);
@@ -44,7 +44,7 @@ export function broadcastTxns(
 }
 
 /** Returns the rows in the subscription's range. In BDR mode, omits those that a changefeed wrote (tiflow#7630). */
-export function wantedBy(
+export function rowsForDownstream(
   rows: readonly CdcTxnRow[],
   { range, filterLoop }: Downstream,
 ): readonly CdcTxnRow[] {

@@ -9,7 +9,7 @@ import type { Store } from './state.ts';
  * refusal, and no protocol decision reads them.
  */
 
-export interface Question {
+export interface QuorumRequest {
   readonly what: Exclude<QuorumRoundKind, 'commit'>;
   readonly region: RegionId;
   readonly asker: StoreId;
@@ -17,7 +17,7 @@ export interface Question {
 }
 
 /** A store's reply to a quorum request. Immutable. */
-export interface GivenAnswer {
+export interface QuorumReply {
   readonly term: number;
   readonly atUs: number;
   readonly refusal: VoterRefusalReason | null;
@@ -27,18 +27,18 @@ export interface GivenAnswer {
 /** The time for which an election is still shown after it has ended. */
 export const SHOWN_AFTER_US = US_PER_S;
 
-function keyOf({ what, region, asker }: Question): string {
+function keyOf({ what, region, asker }: QuorumRequest): string {
   return `${what}/${region}/${asker}`;
 }
 
-export function answerTo(s: Store, question: Question): GivenAnswer | undefined {
+export function answerTo(s: Store, question: QuorumRequest): QuorumReply | undefined {
   const given = s.answers.get(keyOf(question));
   return given?.term === question.term ? given : undefined;
 }
 
 export function noteAnswer(
   s: Store,
-  question: Question,
+  question: QuorumRequest,
   refusal: VoterRefusalReason | null,
   other: number,
   ctx: ActorContext,
@@ -51,7 +51,7 @@ export function noteAnswer(
 /** Records the reply to a periodic request. Agreement is the normal case, so only a change of the reply is traced. */
 export function noteRepeatedAnswer(
   s: Store,
-  question: Question,
+  question: QuorumRequest,
   refusal: VoterRefusalReason | null,
   other: number,
   ctx: ActorContext,

@@ -18,7 +18,7 @@ import { serveReads } from './reads.ts';
 import type { ApplyWork, LateObservation, Store } from './state.ts';
 import { answerPreTransfer, resumeTransfer } from './transfer.ts';
 import type { ObservedCommand } from './observers.ts';
-import { mayRunAhead } from './unpersisted.ts';
+import { allowApplyUnpersisted } from './unpersisted.ts';
 
 /** Applies committed entries once the apply lane has processed them. */
 export function onApplyWork(s: Store, work: ApplyWork, ctx: ActorContext): void {
@@ -30,7 +30,7 @@ export function onApplyWork(s: Store, work: ApplyWork, ctx: ActorContext): void 
   ctx.sometimes('raft.apply-overtaken-by-snapshot', known !== 0, peer.region.id);
   const next = known === -1 ? work.entries.length : known;
   const task = { entries: work.entries, responses: work.responses, next };
-  if (peer.waitsFor === 0) runApply(s, peer, [task], ctx);
+  if (peer.awaitedSource === 0) runApply(s, peer, [task], ctx);
   else peer.applying = appendedTo(peer.applying, task);
 }
 
@@ -45,7 +45,7 @@ export function runApply(s: Store, peer: Peer, tasks: readonly ApplyTask[], ctx:
     }
     if (s.peers.get(peer.region.id) !== peer) return;
     deliver(s, peer, task.responses, ctx);
-    mayRunAhead(s, peer);
+    allowApplyUnpersisted(s, peer);
     s.touch(peer, ctx);
   }
   s.replicaReads?.onAppliedIndex(peer, ctx);
@@ -59,15 +59,15 @@ export function runApply(s: Store, peer: Peer, tasks: readonly ApplyTask[], ctx:
 function resumeTarget(s: Store, source: Peer, ctx: ActorContext): void {
   const target = s.peers.get(source.awaitedBy);
   source.awaitedBy = 0;
-  if (target === undefined || target.waitsFor !== source.region.id) return;
-  target.waitsFor = 0;
+  if (target === undefined || target.awaitedSource !== source.region.id) return;
+  target.awaitedSource = 0;
   runApply(s, target, target.applying, ctx);
 }
 
 /**
  * A batch of entries applied together. It is reported to the trace and the observers first, and the clients get their replies after that.
  */
-interface Run {
+interface ApplyBatch {
   readonly from: number;
   terms: readonly number[];
   digests: readonly number[];
@@ -75,7 +75,7 @@ interface Run {
   answers: readonly { readonly proposal: Proposal; readonly error: RegionError | null }[];
 }
 
-function runFrom(from: number): Run {
+function newApplyBatch(from: number): ApplyBatch {
   return {
     from,
     terms: SHARED_EMPTY_LIST,
@@ -93,7 +93,7 @@ function applyEntries(
   start: number,
   ctx: ActorContext,
 ): number {
-  let run = runFrom(entries[start]?.index ?? 0);
+  let run = newApplyBatch(entries[start]?.index ?? 0);
   for (let i = start; i < entries.length; i++) {
     const entry = entries[i] as Entry;
     const command = commandOf(entry);
@@ -102,7 +102,7 @@ function applyEntries(
       !outdated(peer.region, command) &&
       blockedOnSource(s, peer, command, ctx)
     ) {
-      finishRun(s, peer, run, ctx);
+      finishApplyBatch(s, peer, run, ctx);
       return i;
     }
     peer.appliedIndex = entry.index;
@@ -142,13 +142,13 @@ function applyEntries(
     } else {
       collectAnswers(peer, entry, null, run);
       // Observers get the data of the old epoch before they are notified of the new epoch.
-      finishRun(s, peer, run, ctx);
+      finishApplyBatch(s, peer, run, ctx);
       applyAdmin(s, peer, command, entry.index, ctx);
       if (s.peers.get(peer.region.id) !== peer) return entries.length;
-      run = runFrom(entry.index + 1);
+      run = newApplyBatch(entry.index + 1);
     }
   }
-  finishRun(s, peer, run, ctx);
+  finishApplyBatch(s, peer, run, ctx);
   return entries.length;
 }
 
@@ -180,7 +180,7 @@ function applyTxn(s: Store, peer: Peer, command: TxnCommand): void {
 }
 
 /** Collects the reply for this entry's proposal, and a StaleCommand error for every earlier proposal. */
-function collectAnswers(peer: Peer, entry: Entry, error: RegionError | null, run: Run): void {
+function collectAnswers(peer: Peer, entry: Entry, error: RegionError | null, run: ApplyBatch): void {
   const { proposals } = peer;
   let done = 0;
   for (const proposal of proposals) {
@@ -198,7 +198,7 @@ function collectAnswers(peer: Peer, entry: Entry, error: RegionError | null, run
   if (done > 0) peer.proposals = sliceOrSharedEmpty(proposals, done);
 }
 
-function finishRun(s: Store, peer: Peer, run: Run, ctx: ActorContext): void {
+function finishApplyBatch(s: Store, peer: Peer, run: ApplyBatch, ctx: ActorContext): void {
   if (run.terms.length > 0) {
     peer.applyDueUs = ctx.monotonicUs();
     ctx.trace({
@@ -228,7 +228,7 @@ export function onLateObservation(s: Store, late: LateObservation, ctx: ActorCon
   for (const observer of s.observers) observer.onApplied(late.region, late.observeId, late.commands, ctx);
 }
 
-function answer(s: Store, peer: Peer, run: Run, ctx: ActorContext): void {
+function answer(s: Store, peer: Peer, run: ApplyBatch, ctx: ActorContext): void {
   for (const { proposal, error } of run.answers) {
     const { write } = proposal;
     if (error !== null) {

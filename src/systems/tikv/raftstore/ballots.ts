@@ -11,7 +11,7 @@ import type { Store } from './state.ts';
 /** Tracks elections from outside the Raft core, for the trace and the frame. Nothing here changes a peer's behaviour. */
 
 /** True for the first elections at cluster start. They are not shown: no request waits for them, and a large cluster has thousands. */
-export function isStarting(term: number, nowUs: number): boolean {
+export function isBootstrapElection(term: number, nowUs: number): boolean {
   return term <= INIT_TERM + 1 && nowUs < US_PER_S;
 }
 
@@ -25,7 +25,7 @@ export function asksForVote({ type }: RaftMessage): boolean {
 export function openBallot(peer: Peer, messages: readonly RaftMessage[], ctx: ActorContext): void {
   const request = messages.findLast(asksForVote);
   const sinceUs = ctx.monotonicUs();
-  if (request === undefined || isStarting(request.term, sinceUs)) return;
+  if (request === undefined || isBootstrapElection(request.term, sinceUs)) return;
   const what = request.type === 'MsgVote' ? 'vote' : 'pre-vote';
   peer.ballot = { what, term: request.term, sinceUs, ended: null, counted: [] };
 }
@@ -74,6 +74,6 @@ export function answerCandidate(
   ctx: ActorContext,
 ): void {
   const { type, term } = message;
-  if (!asksForVote(message) || (refusal === null && isStarting(term, ctx.monotonicUs()))) return;
+  if (!asksForVote(message) || (refusal === null && isBootstrapElection(term, ctx.monotonicUs()))) return;
   noteAnswer(s, { what: type === 'MsgVote' ? 'vote' : 'pre-vote', region, asker, term }, refusal, other, ctx);
 }

@@ -11,7 +11,7 @@ import { failReads } from './reads.ts';
 import type { Store } from './state.ts';
 
 /** The reason why a peer is destroyed: it was merged, removed from its Region, or replaced by the snapshot of a newer Region. */
-export type Gone = 'merged' | 'removed' | 'overtaken';
+export type DestroyCause = 'merged' | 'removed' | 'overtaken';
 
 /**
  * True if a removed peer must be kept until it has applied a committed CommitMerge. Otherwise the source on this store would find its
@@ -33,7 +33,7 @@ export function destroyPeer(
   peer: Peer,
   reason: PeerGoneReason,
   ctx: ActorContext,
-  why: Gone,
+  why: DestroyCause,
 ): void {
   const region = peer.region.id;
   const error: RegionError = { type: 'RegionNotFound', region };

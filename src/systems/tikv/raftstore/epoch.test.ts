@@ -4,7 +4,7 @@ import { must } from '../../../base/assert.ts';
 import { encodeRawKey } from '../../../model/key.ts';
 import type { Region, RegionEpoch } from '../../../model/region.ts';
 import { TS_ZERO } from '../../../model/ts.ts';
-import { watched } from '../../testing/watched.ts';
+import { checkedCluster } from '../../testing/watched.ts';
 import {
   changePeersCommand,
   commitMergeCommand,
@@ -51,7 +51,11 @@ describe('a command under another epoch', () => {
 
 describe('what an admin command does to the epoch', () => {
   /** `confVer/version` after each change of a Region on store 1, as traced. */
-  const epochs = (c: ReturnType<typeof watched>, region: number, ...reasons: readonly string[]): string[] =>
+  const epochs = (
+    c: ReturnType<typeof checkedCluster>,
+    region: number,
+    ...reasons: readonly string[]
+  ): string[] =>
     c.trace.flatMap(({ event }) =>
       event.kind === 'region.updated' &&
       event.region === region &&
@@ -62,7 +66,7 @@ describe('what an admin command does to the epoch', () => {
     );
 
   it('split: version + 1 for every new Region, on all that result; confVer stays', () => {
-    const c = watched({});
+    const c = checkedCluster({});
     c.run(1);
     c.admin(1, { type: 'split', splitKeys: ['g', 'p'].map(encodeRawKey) });
     c.run(1);
@@ -74,7 +78,7 @@ describe('what an admin command does to the epoch', () => {
   });
 
   it('change of peers: confVer + 1 for every peer that changed; version stays', () => {
-    const c = watched({ stores: 4, replicas: 3 });
+    const c = checkedCluster({ stores: 4, replicas: 3 });
     c.run(1);
     c.admin(1, { type: 'add-peer', store: 4 });
     c.run(2);
@@ -88,7 +92,7 @@ describe('what an admin command does to the epoch', () => {
   });
 
   it('merge: both + 1 on the source when prepared, the larger version + 1 on the target', () => {
-    const c = watched({ splitKeys: ['h'] });
+    const c = checkedCluster({ splitKeys: ['h'] });
     c.run(1);
     c.admin(1, { type: 'merge', target: must(c.regionOn(1, 2), 'region 2') });
     c.run(2);
@@ -97,7 +101,7 @@ describe('what an admin command does to the epoch', () => {
   });
 
   it('rollback: version + 1 on the source, confVer stays as the preparation left it', () => {
-    const c = watched({ splitKeys: ['h'] });
+    const c = checkedCluster({ splitKeys: ['h'] });
     c.run(1);
     // The target's leader cannot commit the merge while its own store is slow to prepare the source; meanwhile PD is told to
     // forget the merge, and splits the target.

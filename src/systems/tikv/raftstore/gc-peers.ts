@@ -34,7 +34,7 @@ export function sendGc(
 }
 
 /** Resends the leader's removal notice to each removed peer that has not acknowledged it. */
-export function remindRemoved(s: Store, peer: Peer, ctx: ActorContext): void {
+export function resendGcPeer(s: Store, peer: Peer, ctx: ActorContext): void {
   for (const { id, store } of peer.removed) sendGc(s, peer.region.id, id, store, ctx);
 }
 
@@ -56,9 +56,9 @@ export function wasRemovedBeforeMerge(s: Store, region: RegionId, peer: PeerId, 
   return last !== undefined && wasRemoved(last, peer, itsConfVer);
 }
 
-function hasLeft(s: Store, region: Region): boolean {
-  const buried = s.tombstones.get(region.id)?.peer ?? 0;
-  return region.peers.some(({ id, storeId }) => storeId === s.storeId && id <= buried);
+function wasDestroyedHere(s: Store, region: Region): boolean {
+  const tombstonePeer = s.tombstones.get(region.id)?.peer ?? 0;
+  return region.peers.some(({ id, storeId }) => storeId === s.storeId && id <= tombstonePeer);
 }
 
 /**
@@ -70,10 +70,10 @@ export function isPastMerge({ mergedInto }: Peer, region: Pick<Region, 'id' | 'e
 }
 
 /** True if no replica of the target on this store will ever absorb the source. */
-function isLeftBehind(s: Store, source: Peer | undefined, target: Region): boolean {
+function isOrphanedSource(s: Store, source: Peer | undefined, target: Region): boolean {
   const local = s.peers.get(target.id);
   if (source !== undefined && local !== undefined && isPastMerge(source, local.region)) return true;
-  return hasLeft(s, target);
+  return wasDestroyedHere(s, target);
 }
 
 export function onGcPeer(s: Store, message: GcPeer, ctx: ActorContext): void {
@@ -81,7 +81,7 @@ export function onGcPeer(s: Store, message: GcPeer, ctx: ActorContext): void {
   const peer = s.peers.get(region);
   if (mergeTarget !== undefined) {
     if (peer !== undefined) peer.mergedInto = mergeTarget;
-    if (!isLeftBehind(s, peer, mergeTarget)) return;
+    if (!isOrphanedSource(s, peer, mergeTarget)) return;
   }
   const isStale = peer !== undefined && peer.id <= id;
   // Do not acknowledge yet: the leader will send its notice again.

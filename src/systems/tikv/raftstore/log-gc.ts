@@ -14,7 +14,7 @@ import type { Store } from './state.ts';
 export function collectLog(s: Store, peer: Peer, ctx: ActorContext): void {
   releaseSnapshot(s, peer);
   if (!peer.isLeader || peer.mergeState !== null) return;
-  const upTo = collectable(s, peer, ctx) - 1;
+  const upTo = compactIndex(s, peer, ctx) - 1;
   if (upTo < peer.storage.firstIndex()) return;
   peer.skippedLogGcs = 0;
   if (peer.raft.propose(compactLogCommand(peer.region.epoch.version, upTo)) !== 'ok') return;
@@ -23,10 +23,10 @@ export function collectLog(s: Store, peer: Peer, ctx: ActorContext): void {
 }
 
 /** The number of entries that a compaction leaves in the log. Without this threshold, each compaction would trigger the next. */
-const LEFT_OVER = 3;
+const MIN_LOG_ENTRIES = 3;
 
 /** Returns the index one above that to which the log may be compacted, or 0 if it is too early to compact (TiKV `on_raft_gc_log_tick`). */
-function collectable(s: Store, peer: Peer, ctx: ActorContext): number {
+function compactIndex(s: Store, peer: Peer, ctx: ActorContext): number {
   const { logGcThreshold, logGcCountLimit, logGcSizeLimitBytes } = s.options.config.raft;
   const first = peer.storage.firstIndex();
   const last = peer.raft.lastIndex;
@@ -34,7 +34,7 @@ function collectable(s: Store, peer: Peer, ctx: ActorContext): number {
     const half = first + Math.floor((last - first) / 2);
     return Math.min(Math.max(half, slowestMatch(peer)), peer.storage.lastIndex());
   }
-  if (last - first < LEFT_OVER) return 0;
+  if (last - first < MIN_LOG_ENTRIES) return 0;
   const replicated = slowestMatch(peer);
   if (replicated < first) return 0;
   if (
@@ -70,14 +70,14 @@ function releaseSnapshot(s: Store, peer: Peer): void {
   for (const other of peer.snapshotsSent?.keys() ?? SHARED_EMPTY_LIST) {
     if (peer.raft.matchOf(other) >= peer.storage.firstIndex() - 1) peer.forgetSnapshot(other);
   }
-  if (peer.snapshotsSent === null && !isAwaited(s, peer)) peer.storage.releaseSnapshot();
+  if (peer.snapshotsSent === null && !isSnapshotNeeded(s, peer)) peer.storage.releaseSnapshot();
 }
 
 /**
  * True if a follower still needs the cached snapshot. In an idle Region it is made at one heartbeat and sent at the next. If a log GC tick
  * always falls between the two, that tick must not release it.
  */
-function isAwaited(s: Store, peer: Peer): boolean {
+function isSnapshotNeeded(s: Store, peer: Peer): boolean {
   const { heartbeatTicks, tickUs, logGcTickUs } = s.options.config.raft;
   return (
     heartbeatTicks * tickUs >= logGcTickUs &&

@@ -24,12 +24,13 @@ function unavailable(s: Store, peer: Peer, after: Region, ctx: ActorContext): Op
   const { tickUs, electionTicks } = s.options.config.raft;
   // Twice the longest election timeout.
   const since = ctx.monotonicUs() - 2 * 2 * electionTicks * tickUs;
-  const answers = (id: PeerId): boolean => id === peer.id || (peer.heardUs?.get(id) ?? since) >= since;
-  const lives = (region: Region): boolean => {
+  const isResponsive = (id: PeerId): boolean =>
+    id === peer.id || (peer.peerHeartbeatsUs?.get(id) ?? since) >= since;
+  const hasLiveQuorum = (region: Region): boolean => {
     const voters = region.peers.filter(({ role }) => role === 'voter' || role === 'incoming');
-    return voters.filter(({ id }) => answers(id)).length * 2 > voters.length;
+    return voters.filter(({ id }) => isResponsive(id)).length * 2 > voters.length;
   };
-  if (!lives(peer.region) || lives(after)) return null;
+  if (!hasLiveQuorum(peer.region) || hasLiveQuorum(after)) return null;
   return ['cancel.voters-silent'];
 }
 

@@ -38,9 +38,9 @@ export function tryPendingConfChanges(s: Store, ctx: ActorContext): void {
       continue;
     }
     const command = commandOfStep(peer.region, pending.step);
-    const impossible = refusal(peer, command);
-    const waits = impossible ?? obstacleNow(s, peer, command);
-    const refused = impossible ?? (waits === null ? unsafe(s, peer, command, ctx) : null);
+    const invalidReason = refusal(peer, command);
+    const waits = invalidReason ?? obstacleNow(s, peer, command);
+    const refused = invalidReason ?? (waits === null ? unsafe(s, peer, command, ctx) : null);
     const obstacle = refused ?? waits;
     if (obstacle === null && proposeChange(s, peer, command, ctx)) {
       s.pendingConfChanges.delete(region);

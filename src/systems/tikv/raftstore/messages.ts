@@ -7,25 +7,25 @@ import { answerCandidate, asksForVote, countVote, noteVote } from './ballots.ts'
 import { destroyPeer, hasUnappliedMerge } from './destroy.ts';
 import { votesTooEarly } from './early-votes.ts';
 import { fromRemoved, isPastMerge, sendGc, wasRemovedBeforeMerge } from './gc-peers.ts';
-import { hearLeader, wake } from './hibernate.ts';
+import { onLeaderMessage, wake } from './hibernate.ts';
 import { Peer } from './peer.ts';
 import { makePeerStorage } from './peer-storage.ts';
-import { notePromised } from './region-max-ts.ts';
+import { recordResolvedTs } from './region-max-ts.ts';
 import { learnTargets } from './relaying.ts';
 import { admitSnapshot } from './snapshot.ts';
-import { heldByIntake } from './snapshot-intake.ts';
+import { isHeldByReceiveQueue } from './snapshot-intake.ts';
 import type { Store } from './state.ts';
 
 /** Handles a batch of Raft messages for many Regions. */
 export function onRaftBatch(s: Store, batch: RaftBatch, ctx: ActorContext): void {
-  if (batch.promised !== undefined) notePromised(s, batch.promised);
-  for (const item of batch.items) if (!heldByIntake(s, item, ctx)) onRaftMessage(s, item, ctx);
+  if (batch.promised !== undefined) recordResolvedTs(s, batch.promised);
+  for (const item of batch.items) if (!isHeldByReceiveQueue(s, item, ctx)) onRaftMessage(s, item, ctx);
 }
 
 export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: ActorContext): void {
   if (s.failedStores.length > 0 && s.failedStores.includes(item.fromStore)) return;
   const { message } = item;
-  const peer = buried(s, item) ? null : receiverOf(s, item, ctx);
+  const peer = isTombstoned(s, item) ? null : receiverOf(s, item, ctx);
   if (peer === null || peer.id !== item.toPeer) {
     answerWithoutReplica(s, item, ctx);
     return;
@@ -38,26 +38,27 @@ export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: ActorConte
   }
   if (s.options.config.raft.hibernate) wakeOnMessage(peer, item, ctx);
   // Remember the store of an unknown sender, so that the peer can still reply to it (TiKV's peer cache).
-  if (peer.peerById(item.fromPeer) === null) (peer.contacts ??= new Map()).set(item.fromPeer, item.fromStore);
+  if (peer.peerById(item.fromPeer) === null)
+    (peer.peerCache ??= new Map()).set(item.fromPeer, item.fromStore);
   if (item.targets !== undefined) learnTargets(peer, item, item.targets);
   if (votesTooEarly(s, message, ctx)) {
     ctx.sometimes('raft.vote-refused-after-restart', true, item.region);
     answerCandidate(s, item, 'vote-ban', 0, ctx);
     return;
   }
-  noteCounts(s, peer, item, ctx);
+  recordQuorumRounds(s, peer, item, ctx);
   if (message.type === 'MsgSnap' && refusesSnapshot(s, peer, item, ctx)) return;
-  if (message.type === 'MsgHeartbeatResp') peer.heardUs?.set(item.fromPeer, ctx.monotonicUs());
+  if (message.type === 'MsgHeartbeatResp') peer.peerHeartbeatsUs?.set(item.fromPeer, ctx.monotonicUs());
   step(s, peer, item, ctx);
   // The parent's current leader will campaign for the new Regions once it has applied the split.
-  if (peer.unled.length > 0 && peer.raft.role === 'follower' && peer.raft.lead !== 0)
-    peer.unled = SHARED_EMPTY_LIST;
+  if (peer.uncampaignedChildren.length > 0 && peer.raft.role === 'follower' && peer.raft.lead !== 0)
+    peer.uncampaignedChildren = SHARED_EMPTY_LIST;
   s.touch(peer, ctx);
 }
 
 function answerWithoutReplica(s: Store, item: RegionRaftMessage, ctx: ActorContext): void {
   // A request that is kept until a split is applied gets its reply after the split.
-  if (s.early.get(item.region) !== item) answerCandidate(s, item, 'no-replica', 0, ctx);
+  if (s.pendingMessages.get(item.region) !== item) answerCandidate(s, item, 'no-replica', 0, ctx);
   if (asksForVote(item.message) && wasRemovedBeforeMerge(s, item.region, item.fromPeer, item.epoch.confVer))
     sendGc(s, item.region, item.fromPeer, item.fromStore, ctx);
 }
@@ -79,8 +80,8 @@ function step(
  * True if {@link onRaftMessage} would not pass the message to Raft because the sender or receiver is the wrong replica. Has no side
  * effects.
  */
-export function turnsAway(s: Store, item: RegionRaftMessage): boolean {
-  if (buried(s, item) || s.failedStores.includes(item.fromStore)) return true;
+export function dropsRaftMessage(s: Store, item: RegionRaftMessage): boolean {
+  if (isTombstoned(s, item) || s.failedStores.includes(item.fromStore)) return true;
   const peer = s.peers.get(item.region);
   if (peer === undefined) return awaitsSplit(s, item);
   if (peer.id < item.toPeer) return hasUnappliedMerge(s, peer);
@@ -88,7 +89,7 @@ export function turnsAway(s: Store, item: RegionRaftMessage): boolean {
 }
 
 /** Records the message's effect on elections and read index rounds for display, before Raft handles it. */
-function noteCounts(s: Store, peer: Peer, item: RegionRaftMessage, ctx: ActorContext): void {
+function recordQuorumRounds(s: Store, peer: Peer, item: RegionRaftMessage, ctx: ActorContext): void {
   const { message } = item;
   if (asksForVote(message)) noteVote(s, peer, item, ctx);
   else if (message.term < peer.raft.term) refuseRead(s, peer, item, ctx);
@@ -120,7 +121,7 @@ function wakeOnMessage(
 ): void {
   const vote = type === 'MsgVote' || type === 'MsgPreVote' || type === 'MsgTimeoutNow';
   ctx.sometimes('raft.vote-wakes-sleeping-peer', vote && peer.asleep, peer.region.id);
-  if (!vote && fromPeer === peer.raft.lead) hearLeader(peer);
+  if (!vote && fromPeer === peer.raft.lead) onLeaderMessage(peer);
   else if (vote || peer.asleep) wake(peer);
 }
 
@@ -143,7 +144,7 @@ function receiverOf(s: Store, item: RegionRaftMessage, ctx: ActorContext): Peer 
 }
 
 /** True if the message is for a peer that was destroyed here, or for a Region that was merged away. */
-function buried(s: Store, item: RegionRaftMessage): boolean {
+function isTombstoned(s: Store, item: RegionRaftMessage): boolean {
   const tombstone = s.tombstones.get(item.region);
   return tombstone !== undefined && (tombstone.merged || item.toPeer <= tombstone.peer);
 }
@@ -156,7 +157,7 @@ function buried(s: Store, item: RegionRaftMessage): boolean {
  */
 function createUninitialized(s: Store, item: RegionRaftMessage): Peer | null {
   if (awaitsSplit(s, item)) {
-    s.early.set(item.region, item);
+    s.pendingMessages.set(item.region, item);
     return null;
   }
   const storage = makePeerStorage();

@@ -45,7 +45,7 @@ export function announceRegion(
 }
 
 /** Traces a new peer's initial log position as an applied snapshot, because its log and state machine start after that position. */
-export function traceBeginning(s: Store, peer: Peer, ctx: ActorContext): void {
+export function traceInitialState(s: Store, peer: Peer, ctx: ActorContext): void {
   ctx.trace({
     kind: 'raft.snapshot-applied',
     region: peer.region.id,

@@ -36,15 +36,15 @@ export class StoreTraffic {
   /** Counts a message and returns its size in bytes. */
   count({ type, entries, snapshot, responses }: RaftMessage): number {
     const payload = payloadOf(entries);
-    const picture = snapshot?.data?.bytes ?? 0;
+    const snapshotBytes = snapshot?.data?.bytes ?? 0;
     const header = MESSAGE_OVERHEAD_BYTES + responses.length * TARGET_BYTES;
     this.payload += payload;
     this.copies += entries.length;
-    this.snapshots += picture;
+    this.snapshots += snapshotBytes;
     if (type === 'MsgAppResp') this.acks += header;
     else if (type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp') this.heartbeats += header;
     else this.rest += header;
-    return header + payload + picture;
+    return header + payload + snapshotBytes;
   }
 
   countDirect(cause: DirectCause): void {

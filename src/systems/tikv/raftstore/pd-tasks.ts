@@ -10,13 +10,13 @@ import { failOperator, NO_OPERATOR } from './pd-reports.ts';
 import type { Peer } from './peer.ts';
 import { proposeAdmin } from './propose.ts';
 import type { Store } from './state.ts';
-import { bestCandidate, wishTransfer } from './transfer.ts';
+import { bestCandidate, requestTransfer } from './transfer.ts';
 
 /** Handles the steps of PD's operators, and the store's requests to PD for splits. */
 
 const ASK_BYTES = 256;
 /** The timeout of a merge, as a multiple of that of a leader transfer. */
-const MERGE_PATIENCE = 10;
+const MERGE_TIMEOUT_FACTOR = 10;
 
 /** Handles a step of a PD operator on the Region's leader. The same step may arrive more than once. */
 export function onOperatorStep(s: Store, message: OperatorStep, ctx: ActorContext): void {
@@ -33,7 +33,13 @@ export function onOperatorStep(s: Store, message: OperatorStep, ctx: ActorContex
   }
   switch (step.type) {
     case 'transfer-leader':
-      wishTransfer(s, peer, operator, bestCandidate(peer, step.candidates ?? [], ctx) ?? step.toStore, ctx);
+      requestTransfer(
+        s,
+        peer,
+        operator,
+        bestCandidate(peer, step.candidates ?? [], ctx) ?? step.toStore,
+        ctx,
+      );
       return;
     case 'split':
       askSplit(s, peer, operator, step.splitKeys, ctx);
@@ -45,7 +51,7 @@ export function onOperatorStep(s: Store, message: OperatorStep, ctx: ActorContex
         failOperator(s, operator, region, obstacle, ctx);
         return;
       }
-      const untilUs = ctx.monotonicUs() + MERGE_PATIENCE * s.options.config.pd.operatorTimeoutUs;
+      const untilUs = ctx.monotonicUs() + MERGE_TIMEOUT_FACTOR * s.options.config.pd.operatorTimeoutUs;
       s.pendingMerges.set(region, { target: step.target, operator, untilUs });
       return;
     }
@@ -111,7 +117,7 @@ function askSplit(
   wanted: readonly string[],
   ctx: ActorContext,
 ): void {
-  for (const ask of s.splitAsks.values()) if (ask.region === peer.region.id) return;
+  for (const ask of s.pendingSplits.values()) if (ask.region === peer.region.id) return;
   const splitKeys = wanted.length > 0 ? wanted : middleKey(s, peer);
   const { startKey, endKey } = peer.region;
   const inside = splitKeys.every((key) => key > startKey && (endKey === '' || key < endKey));
@@ -121,7 +127,7 @@ function askSplit(
     return;
   }
   const id = s.nextId++;
-  s.splitAsks.set(id, { region: peer.region.id, epoch: peer.region.epoch, splitKeys, operator });
+  s.pendingSplits.set(id, { region: peer.region.id, epoch: peer.region.epoch, splitKeys, operator });
   const message: AskSplit = {
     kind: 'pd.ask-split',
     bytes: ASK_BYTES,
@@ -150,8 +156,8 @@ function middleKey(s: Store, peer: Peer): string[] {
 }
 
 export function onAskSplitResponse(s: Store, message: AskSplitResponse, ctx: ActorContext): void {
-  const ask = s.splitAsks.get(message.id);
-  s.splitAsks.delete(message.id);
+  const ask = s.pendingSplits.get(message.id);
+  s.pendingSplits.delete(message.id);
   if (ask === undefined) return;
   if (message.halted === true) {
     failOperator(s, ask.operator, ask.region, ['cancel.scheduling-halted'], ctx);
@@ -187,5 +193,5 @@ export function onAskSplitResponse(s: Store, message: AskSplitResponse, ctx: Act
 
 /** Drops the pending split requests after the connection to PD is lost, since PD will not reply to them. */
 export function onPdLost(s: Store): void {
-  s.splitAsks.clear();
+  s.pendingSplits.clear();
 }

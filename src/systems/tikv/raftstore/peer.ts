@@ -10,7 +10,7 @@ import type { Entry, MemoryStorage, Message as RaftMessage, RawNode } from '../.
 import type { Caller, PreTransfer, RawBatchGet, RawScan, ReceivedWrite, TxnReadMessage } from '../msg.ts';
 import type { Lock } from '../txn-records.ts';
 import type { PendingWrite } from './command.ts';
-import type { ZoneBook } from './zones.ts';
+import type { ZoneTable } from './zones.ts';
 
 /** A proposal that waits for its index to be applied here. It stands in for TiKV's callback. */
 export interface Proposal {
@@ -104,7 +104,7 @@ export interface Ballot {
 export interface SentSnapshot {
   readonly term: number;
   /** The time at which the snapshot was fully sent (monotonic µs). Null while it is queued or being sent. */
-  readonly leftUs: number | null;
+  readonly sentUs: number | null;
   /** True if a neighbour of the receiver was asked to send the snapshot. The neighbour reports no progress. */
   readonly delegated?: true;
 }
@@ -140,7 +140,7 @@ export class Peer {
   writes: readonly PendingWrite[] = SHARED_EMPTY_LIST;
   reads: readonly PendingRead[] = SHARED_EMPTY_LIST;
   /** The Regions that a split created here while another store led the parent. Possibly no peer has campaigned for them yet. */
-  unled: readonly RegionId[] = SHARED_EMPTY_LIST;
+  uncampaignedChildren: readonly RegionId[] = SHARED_EMPTY_LIST;
   mergeState: MergeState | null = null;
   ballot: Ballot | null = null;
 
@@ -156,7 +156,7 @@ export class Peer {
   /** The removed members that have not yet confirmed their destruction. Durable. */
   removed: readonly { readonly id: PeerId; readonly store: StoreId }[] = SHARED_EMPTY_LIST;
   /** By peer, the time of the last heartbeat response that this leader received (monotonic µs). */
-  heardUs: Map<PeerId, number> | null = null;
+  peerHeartbeatsUs: Map<PeerId, number> | null = null;
 
   // Fields read at every write.
   term = 0;
@@ -182,11 +182,11 @@ export class Peer {
   /**
    * Until this index is applied, entries must be persisted before they are applied (`unpersisted.ts`). 0 if there is no such restriction.
    */
-  persistFirst = 0;
+  persistBeforeApplyIndex = 0;
   proposals: readonly Proposal[] = SHARED_EMPTY_LIST;
   applying: readonly ApplyTask[] = SHARED_EMPTY_LIST;
   /** The source Region whose local peer must catch up before this peer can apply its next entry, a CommitMerge. 0 if there is none. */
-  waitsFor: RegionId = 0;
+  awaitedSource: RegionId = 0;
   /** The target Region whose CommitMerge waits for this peer, or 0. */
   awaitedBy: RegionId = 0;
   /** Reads whose read index a quorum has confirmed. Each is served once its index is applied here. */
@@ -200,14 +200,15 @@ export class Peer {
   /** Until this index is applied, new pessimistic locks go through the log. */
   locksLoggedUntil = 0;
   /** The index and proposal time of each entry that will renew the lease when it commits. */
-  leaseMarks: readonly { readonly index: number; readonly atUs: number }[] = SHARED_EMPTY_LIST;
+  leaseProposals: readonly { readonly index: number; readonly atUs: number }[] = SHARED_EMPTY_LIST;
   /** The splits and merges that this leader proposed. Once committed, they let other peers serve the range before they are applied here. */
-  suspects: readonly { readonly index: number; readonly why: 'split' | 'merge' }[] = SHARED_EMPTY_LIST;
+  pendingRangeChanges: readonly { readonly index: number; readonly why: 'split' | 'merge' }[] =
+    SHARED_EMPTY_LIST;
   sync: SyncStatus = NOT_SYNCED;
   /** The number of ticks for which this leader has been idle. */
-  quietTicks = 0;
+  idleTicks = 0;
   /** The followers that have agreed to hibernate. */
-  sleepers: readonly PeerId[] = SHARED_EMPTY_LIST;
+  hibernateVotes: readonly PeerId[] = SHARED_EMPTY_LIST;
 
   // Fields that are rarely read.
   /** The index of the latest snapshot that this peer sent. The receiver has no log entries up to that index. */
@@ -221,7 +222,7 @@ export class Peer {
   /** The time of the first rollback request (monotonic µs). */
   rollbackSinceUs = 0;
   /** The stores of peers that are not in this peer's membership, as it may not have applied their addition yet. */
-  contacts: Map<PeerId, StoreId> | null = null;
+  peerCache: Map<PeerId, StoreId> | null = null;
   /** By store, the agent through which this leader last sent entries there. Only the trace needs it. */
   agents: Map<StoreId, StoreId> | null = null;
   /** The count of applied writes as of the last heartbeat to PD. */
@@ -235,7 +236,7 @@ export class Peer {
   /** The Region and the edition of the zone table with which this leader last assigned zones in its Raft node. */
   zonesSent: { readonly region: Region; readonly edition: number } | null = null;
   /** This peer's own zone table, used if the store does not keep one for all peers. Replaced, never changed in place. */
-  zones: ZoneBook | null = null;
+  zones: ZoneTable | null = null;
   /** The time at which this peer last forwarded its leader's entries (monotonic µs), or 0 if it never has. */
   relayedUs = 0;
   readsServed = 0;
@@ -278,7 +279,7 @@ export class Peer {
 
   /** Returns the store of a member, or of another peer that has contacted this one. Returns 0 for an unknown peer. */
   storeOf(id: PeerId): StoreId {
-    return this.peerById(id)?.storeId ?? this.contacts?.get(id) ?? 0;
+    return this.peerById(id)?.storeId ?? this.peerCache?.get(id) ?? 0;
   }
 
   peerById(id: PeerId): RegionPeer | null {
@@ -322,18 +323,18 @@ export class Peer {
     copy.urgentIndex = this.urgentIndex;
     copy.logBytes = this.logBytes;
     copy.skippedLogGcs = this.skippedLogGcs;
-    copy.persistFirst = this.persistFirst;
+    copy.persistBeforeApplyIndex = this.persistBeforeApplyIndex;
     copy.writes = sliceOrSharedEmpty(this.writes);
     copy.proposals = sliceOrSharedEmpty(this.proposals);
     copy.applying = sliceOrSharedEmpty(this.applying);
-    copy.waitsFor = this.waitsFor;
+    copy.awaitedSource = this.awaitedSource;
     copy.awaitedBy = this.awaitedBy;
     copy.reads = sliceOrSharedEmpty(this.reads);
     copy.confirmed = sliceOrSharedEmpty(this.confirmed);
     copy.leaseUntilUs = this.leaseUntilUs;
     copy.leaseSuspect = this.leaseSuspect;
-    copy.leaseMarks = sliceOrSharedEmpty(this.leaseMarks);
-    copy.suspects = this.suspects;
+    copy.leaseProposals = sliceOrSharedEmpty(this.leaseProposals);
+    copy.pendingRangeChanges = this.pendingRangeChanges;
     copy.sync = this.sync;
     copy.observeId = this.observeId;
     copy.snapshotsSent = this.snapshotsSent && new Map(this.snapshotsSent);
@@ -342,7 +343,7 @@ export class Peer {
     copy.ballot = this.ballot;
     copy.mergedInto = this.mergedInto;
     copy.agents = this.agents && new Map(this.agents);
-    copy.contacts = this.contacts && new Map(this.contacts);
+    copy.peerCache = this.peerCache && new Map(this.peerCache);
     copy.removed = sliceOrSharedEmpty(this.removed);
     copy.lastSnapshotSent = this.lastSnapshotSent;
     copy.forcedWithout = this.forcedWithout;
@@ -350,9 +351,9 @@ export class Peer {
     copy.reportedWrites = this.reportedWrites;
     copy.reportedUs = this.reportedUs;
     copy.leaderMissingUs = this.leaderMissingUs;
-    copy.heardUs = this.heardUs && new Map(this.heardUs);
+    copy.peerHeartbeatsUs = this.peerHeartbeatsUs && new Map(this.peerHeartbeatsUs);
     copy.renewal = this.renewal;
-    copy.unled = this.unled;
+    copy.uncampaignedChildren = this.uncampaignedChildren;
     copy.zonesSent = this.zonesSent;
     copy.relayedUs = this.relayedUs;
     copy.zones = this.zones;
@@ -363,8 +364,8 @@ export class Peer {
     copy.asleep = this.asleep;
     copy.groupState = this.groupState;
     copy.missedTicks = this.missedTicks;
-    copy.quietTicks = this.quietTicks;
-    copy.sleepers = sliceOrSharedEmpty(this.sleepers);
+    copy.idleTicks = this.idleTicks;
+    copy.hibernateVotes = sliceOrSharedEmpty(this.hibernateVotes);
     copy.writesApplied = this.writesApplied;
     copy.readsServed = this.readsServed;
     copy.reportedReads = this.reportedReads;

@@ -16,8 +16,8 @@ import type { Peer } from './peer.ts';
 import { proposeWrites } from './propose.ts';
 import { committedUnapplied, failReads, onReadStates } from './reads.ts';
 import { maxTsFromLog } from './region-max-ts.ts';
-import { onPosting, readLog, tellZones } from './relaying.ts';
-import { makeWantedSnapshot, onSnapshotLeft } from './snapshot.ts';
+import { onSending, readLog, assignZones } from './relaying.ts';
+import { makeWantedSnapshot, onSnapshotSent } from './snapshot.ts';
 import { snapshotUs } from './snapshot-intake.ts';
 import type { ApplyWork, RaftWrite, SnapshotWork, Store, WriteBatch } from './state.ts';
 import { onBecomeLeader, onCampaign } from './sync.ts';
@@ -44,7 +44,7 @@ export function poll(s: Store, ctx: ActorContext): void {
 
 function pollPeer(s: Store, peer: Peer, ctx: ActorContext): void {
   if (peer.writes.length + peer.reads.length > 0) wake(peer);
-  if (leadersNeedReplicaZones(s.options.config)) tellZones(s, peer);
+  if (leadersNeedReplicaZones(s.options.config)) assignZones(s, peer);
   if (peer.writes.length > 0) proposeWrites(s, peer, ctx);
   if (peer.storage.takeSnapshotWanted() && makeWantedSnapshot(s, peer)) peer.raft.snapshotMade();
   if (peer.raft.hasReady()) onReady(s, peer, peer.raft.ready(), ctx);
@@ -52,7 +52,7 @@ function pollPeer(s: Store, peer: Peer, ctx: ActorContext): void {
 }
 
 function onReady(s: Store, peer: Peer, ready: Ready, ctx: ActorContext): void {
-  if (ready.softState !== null || ready.hardState !== null) noticeState(s, peer, ctx);
+  if (ready.softState !== null || ready.hardState !== null) onStateChanged(s, peer, ctx);
   if (peer.role === 'candidate' || peer.role === 'pre-candidate') openBallot(peer, ready.messages, ctx);
   if (ready.entries.length > 0) {
     if (peer.isLeader) s.meter.entries += ready.entries.length;
@@ -64,17 +64,17 @@ function onReady(s: Store, peer: Peer, ready: Ready, ctx: ActorContext): void {
     peer.committed = Math.max(peer.committed, ready.snapshot.index);
     peer.applyDueUs = ctx.monotonicUs();
   }
-  noticeCommit(s, peer, ctx);
+  onCommitAdvanced(s, peer, ctx);
   ctx.sometimes('raft.snapshot-before-disk', ready.snapshot !== null, peer.region.id);
   for (const message of ready.messages) {
     if (message.to === APPEND_THREAD) queueWrite(s, peer, message);
     else if (message.to === APPLY_THREAD) queueApply(s, peer, message, ctx);
-    else post(s, peer, message, ctx);
+    else sendRaftMessage(s, peer, message, ctx);
   }
   if (ready.readStates.length > 0) onReadStates(s, peer, ready.readStates, ctx);
 }
 
-function noticeVote(s: Store, peer: Peer, ctx: ActorContext): void {
+function onVoteChanged(s: Store, peer: Peer, ctx: ActorContext): void {
   const { raft } = peer;
   const vote = raft.hardState().vote;
   if (vote !== 0 && (vote !== peer.vote || raft.term !== peer.term)) {
@@ -93,10 +93,10 @@ function noticeVote(s: Store, peer: Peer, ctx: ActorContext): void {
 function onStepDown(s: Store, peer: Peer, ctx: ActorContext): void {
   ctx.sometimes('raft.leader-deposed-with-reads', peer.reads.length > 0, peer.region.id);
   ctx.sometimes('raft.leader-deposed-with-proposals', peer.proposals.length > 0, peer.region.id);
-  peer.suspects = SHARED_EMPTY_LIST;
+  peer.pendingRangeChanges = SHARED_EMPTY_LIST;
   peer.leaseUntilUs = 0;
   peer.leaseSuspect = false;
-  peer.leaseMarks = SHARED_EMPTY_LIST;
+  peer.leaseProposals = SHARED_EMPTY_LIST;
   s.pendingMerges.delete(peer.region.id);
   s.pendingConfChanges.delete(peer.region.id);
   peer.transfer = null;
@@ -107,9 +107,9 @@ function onStepDown(s: Store, peer: Peer, ctx: ActorContext): void {
 }
 
 /** Reports a change of role, term, vote or leader to the trace, PD and the observers. */
-function noticeState(s: Store, peer: Peer, ctx: ActorContext): void {
+function onStateChanged(s: Store, peer: Peer, ctx: ActorContext): void {
   const { raft } = peer;
-  noticeVote(s, peer, ctx);
+  onVoteChanged(s, peer, ctx);
   if (raft.role === peer.role && raft.term === peer.term && raft.lead === peer.lead) return;
   const wasLeader = peer.isLeader;
   const roleChanged = raft.role !== peer.role;
@@ -153,7 +153,7 @@ function traceAppended(s: Store, peer: Peer, ready: Ready, ctx: ActorContext): v
   });
 }
 
-function noticeCommit(s: Store, peer: Peer, ctx: ActorContext): void {
+function onCommitAdvanced(s: Store, peer: Peer, ctx: ActorContext): void {
   const { raft } = peer;
   if (raft.committed <= peer.committed) return;
   if (peer.committed <= peer.appliedIndex) peer.applyDueUs = ctx.monotonicUs();
@@ -173,27 +173,27 @@ function renewLease(s: Store, peer: Peer): void {
   if (!peer.isLeader || !peer.raft.committedInTerm()) return;
   const isBlocked = committedUnapplied(peer, 'split') || peer.raft.isForced || peer.raft.leadTransferee !== 0;
   let done = 0;
-  for (const mark of peer.leaseMarks) {
+  for (const mark of peer.leaseProposals) {
     if (mark.index > peer.committed) break;
     const until = mark.atUs + s.options.config.raft.leaderLeaseUs;
     if (until > peer.leaseUntilUs && !isBlocked) peer.leaseUntilUs = until;
     done++;
   }
   if (done === 0) return;
-  peer.leaseMarks = sliceOrSharedEmpty(peer.leaseMarks, done);
+  peer.leaseProposals = sliceOrSharedEmpty(peer.leaseProposals, done);
   if (!isBlocked) peer.leaseSuspect = false;
 }
 
 /* ---- outgoing raft messages ------------------------------------------------------------------------------ */
 
-function post(s: Store, peer: Peer, message: RaftMessage, ctx: ActorContext): void {
+function sendRaftMessage(s: Store, peer: Peer, message: RaftMessage, ctx: ActorContext): void {
   const to = peer.storeOf(message.to);
   if (to === 0) return;
   if (message.type === 'MsgTimeoutNow') {
     // The target may win at once, regardless of leases, so this leader's lease must end first.
     peer.leaseUntilUs = 0;
     peer.leaseSuspect = true;
-    peer.leaseMarks = SHARED_EMPTY_LIST;
+    peer.leaseProposals = SHARED_EMPTY_LIST;
     peer.renewal = null;
     ctx.trace({ kind: 'raft.transfer-started', region: peer.region.id, store: s.storeId, to });
   }
@@ -215,7 +215,7 @@ function post(s: Store, peer: Peer, message: RaftMessage, ctx: ActorContext): vo
   const fromStore = relayed ? peer.storeOf(message.from) : s.storeId;
   if (fromStore === 0) return;
   if (relayed) peer.relayedUs = ctx.monotonicUs();
-  if (s.options.config.replication.mode !== 'leader') onPosting(s, peer, message, fromStore, to, ctx);
+  if (s.options.config.replication.mode !== 'leader') onSending(s, peer, message, fromStore, to, ctx);
   const item: RegionRaftMessage = {
     region: region.id,
     fromPeer: message.from,
@@ -230,7 +230,7 @@ function post(s: Store, peer: Peer, message: RaftMessage, ctx: ActorContext): vo
   };
   const bytes = message.snapshot?.data?.bytes ?? 0;
   if (message.type === 'MsgSnap')
-    peer.noteSnapshot(message.to, { term: message.term, leftUs: bytes > 0 ? null : ctx.monotonicUs() });
+    peer.noteSnapshot(message.to, { term: message.term, sentUs: bytes > 0 ? null : ctx.monotonicUs() });
   if (message.type === 'MsgSnap' && bytes > 0) {
     // Snapshots are read and sent one at a time at a limited rate, so that they do not starve other traffic.
     const work: SnapshotWork = { kind: 'snapshot', to, item };
@@ -239,20 +239,20 @@ function post(s: Store, peer: Peer, message: RaftMessage, ctx: ActorContext): vo
 }
 
 function toOutbox(s: Store, to: StoreId, item: RegionRaftMessage): void {
-  s.posted = true;
+  s.hasOutgoing = true;
   s.outbox.set(to, appendedTo(s.outbox.get(to) ?? SHARED_EMPTY_LIST, item));
 }
 
 /** Sends a snapshot once it has been read from the engine. */
 export function onSnapshotRead(s: Store, work: SnapshotWork, ctx: ActorContext): void {
-  onSnapshotLeft(s, work.item, ctx);
+  onSnapshotSent(s, work.item, ctx);
   toOutbox(s, work.to, work.item);
   flushOutbox(s, ctx);
 }
 
 function flushOutbox(s: Store, ctx: ActorContext): void {
-  if (!s.posted) return;
-  s.posted = false;
+  if (!s.hasOutgoing) return;
+  s.hasOutgoing = false;
   for (const [store, items] of s.outbox) {
     if (items.length === 0) continue;
     const batch = batchOf(s, store, items);
@@ -356,7 +356,7 @@ export function deliver(s: Store, peer: Peer, responses: readonly RaftMessage[],
     if (response.to === peer.id) {
       countVote(peer, response, ctx);
       peer.raft.step(response);
-    } else post(s, peer, response, ctx);
+    } else sendRaftMessage(s, peer, response, ctx);
   }
 }
 

@@ -11,7 +11,7 @@ import type { RegionError } from '../msg.ts';
 import { writeCommand } from './command.ts';
 import type { Command, PendingWrite, ProposalWork } from './command.ts';
 import type { Peer } from './peer.ts';
-import { unappliedSuspects } from './reads.ts';
+import { unappliedRangeChanges } from './reads.ts';
 import type { Store } from './state.ts';
 import { traceTxn } from './trace-txn.ts';
 import { persistFirst } from './unpersisted.ts';
@@ -196,7 +196,7 @@ function traceProposed(
 
 /** Records the time of a proposal. When its index commits, the lease is renewed from that time. */
 export function markLease(peer: Peer, index: number, ctx: ActorContext): void {
-  peer.leaseMarks = appendedTo(peer.leaseMarks, { index, atUs: ctx.monotonicUs() });
+  peer.leaseProposals = appendedTo(peer.leaseProposals, { index, atUs: ctx.monotonicUs() });
 }
 
 /** Proposes an admin command on the leader. Returns false if the proposal is dropped. */
@@ -208,10 +208,11 @@ export function proposeAdmin(s: Store, peer: Peer, command: Command, ctx: ActorC
   markLease(peer, index, ctx);
   commitEagerly(peer);
   if (command.type === 'prepare-merge') persistFirst(peer, index);
-  if (command.type === 'split') peer.suspects = [...unappliedSuspects(peer), { index, why: 'split' }];
+  if (command.type === 'split')
+    peer.pendingRangeChanges = [...unappliedRangeChanges(peer), { index, why: 'split' }];
   // Without R-LEASE-SUSPECT-EARLY, the lease lasts until the PrepareMerge is applied here (tikv#8056).
   if (command.type === 'prepare-merge' && s.rules.leaseSuspectEarly)
-    peer.suspects = [...unappliedSuspects(peer), { index, why: 'merge' }];
+    peer.pendingRangeChanges = [...unappliedRangeChanges(peer), { index, why: 'merge' }];
   s.touch(peer, ctx);
   return true;
 }

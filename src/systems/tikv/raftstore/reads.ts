@@ -14,11 +14,11 @@ import type { Store } from './state.ts';
  * (TiKV `Lease::suspect`).
  */
 export function leaseLeftUs(peer: Peer, nowUs: number): number {
-  return peer.leaseSuspect || !leaseRuns(peer, nowUs) ? 0 : peer.leaseUntilUs - nowUs;
+  return peer.leaseSuspect || !isLeaseValid(peer, nowUs) ? 0 : peer.leaseUntilUs - nowUs;
 }
 
 /** True if the peer is the leader, has applied an entry of its term, is not the source of a merge, and has an unexpired lease. */
-function leaseRuns(peer: Peer, nowUs: number): boolean {
+function isLeaseValid(peer: Peer, nowUs: number): boolean {
   if (!peer.isLeader || peer.appliedTerm !== peer.raft.term || peer.mergeState !== null) return false;
   return nowUs < peer.leaseUntilUs && !committedUnapplied(peer, 'merge');
 }
@@ -30,12 +30,17 @@ export function leaseHolds(peer: Peer, ctx: ActorContext): boolean {
 
 /** True if the lease allows a write. A suspect lease is enough, because the write must still commit in this term. */
 export function leaseAdmitsWrite(peer: Peer, ctx: ActorContext): boolean {
-  return leaseRuns(peer, ctx.monotonicUs());
+  return isLeaseValid(peer, ctx.monotonicUs());
 }
 
 /** Returns the splits and merges that this leader has proposed and not yet applied. */
-export function unappliedSuspects({ suspects, appliedIndex }: Peer): Peer['suspects'] {
-  return suspects.length === 0 ? suspects : suspects.filter(({ index }) => index > appliedIndex);
+export function unappliedRangeChanges({
+  pendingRangeChanges,
+  appliedIndex,
+}: Peer): Peer['pendingRangeChanges'] {
+  return pendingRangeChanges.length === 0
+    ? pendingRangeChanges
+    : pendingRangeChanges.filter(({ index }) => index > appliedIndex);
 }
 
 /**
@@ -45,7 +50,7 @@ export function unappliedSuspects({ suspects, appliedIndex }: Peer): Peer['suspe
  * election timeout, which is longer than a lease.
  */
 export function committedUnapplied(peer: Peer, why: 'split' | 'merge'): boolean {
-  return peer.suspects.some(
+  return peer.pendingRangeChanges.some(
     (each) => each.why === why && each.index > peer.appliedIndex && each.index <= peer.committed,
   );
 }
@@ -67,15 +72,15 @@ export function readIndex(s: Store, peer: Peer, then: ReadContinuation, ctx: Act
  * Renews an idle leader's lease with a read index when a quarter of it is left, unless the leader hibernates
  * (raftstore.renew-leader-lease-advance-duration). Otherwise the lease would expire, and the next read would wait for a quorum.
  */
-export function renewInQuiet(s: Store, peer: Peer, ctx: ActorContext): void {
+export function renewIdleLease(s: Store, peer: Peer, ctx: ActorContext): void {
   const { leaderLeaseUs } = s.options.config.raft;
   const nowUs = ctx.monotonicUs();
   const neededUs = nowUs + Math.floor(leaderLeaseUs / 4);
   if (neededUs < peer.leaseUntilUs || peer.mergeState !== null || !peer.raft.committedInTerm()) return;
   const covers = (atUs: number | undefined): boolean => atUs !== undefined && atUs + leaderLeaseUs > neededUs;
   if (covers(peer.renewal?.startedUs) || covers(peer.reads.at(-1)?.startedUs)) return;
-  if (covers(peer.leaseMarks.at(-1)?.atUs) || peer.raft.leadTransferee !== 0) return;
-  if (unappliedSuspects(peer).length > 0) return;
+  if (covers(peer.leaseProposals.at(-1)?.atUs) || peer.raft.leadTransferee !== 0) return;
+  if (unappliedRangeChanges(peer).length > 0) return;
   const context = `${s.nextId++}`;
   peer.renewal = { context, startedUs: nowUs };
   peer.raft.readIndex(context);

@@ -57,7 +57,7 @@ export function maxTsAfterMerge(s: Store, target: Peer, source: Peer): void {
 }
 
 /** Advances the hybrid clock above the Region's max ts, when the peer is elected or absorbs a Region as its leader. */
-export function leadClock(s: Store, peer: Peer, rule: boolean, ctx: ActorContext): void {
+export function advanceClockForLeader(s: Store, peer: Peer, rule: boolean, ctx: ActorContext): void {
   const { clock } = s.timestamps;
   if (clock === null) return;
   if (rule) clock.advance((peer.maxTs + 1) as Ts);
@@ -74,6 +74,6 @@ export function leadClock(s: Store, peer: Peer, rule: boolean, ctx: ActorContext
 /**
  * Records that `ts` may be published as a resolved ts. This store then assigns only larger timestamps, and passes `ts` on to other stores.
  */
-export function notePromised(s: Store, ts: Ts): void {
+export function recordResolvedTs(s: Store, ts: Ts): void {
   if (s.rules.hlcResolved) s.timestamps.promise(ts);
 }

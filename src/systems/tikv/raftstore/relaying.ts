@@ -31,14 +31,14 @@ export function onZones(s: Store, { stores }: GetStoresResponse): void {
 }
 
 /** Passes the members' zones to a leader's Raft node, if the membership or the zone table has changed. */
-export function tellZones(s: Store, peer: Peer): void {
+export function assignZones(s: Store, peer: Peer): void {
   const { region, raft, zonesSent } = peer;
   const zones = s.options.config.replication.zonesIn === 'store' ? s.zones : peer.zones;
   if (zones === null) return;
-  const { edition } = zones;
-  if (raft.role !== 'leader' || (zonesSent?.region === region && zonesSent.edition === edition)) return;
+  const { version } = zones;
+  if (raft.role !== 'leader' || (zonesSent?.region === region && zonesSent.edition === version)) return;
   for (const { id, storeId } of region.peers) raft.assignZone(id, zones.zoneOf(storeId));
-  peer.zonesSent = { region, edition };
+  peer.zonesSent = { region, edition: version };
 }
 
 /**
@@ -72,12 +72,12 @@ export function onLogRead(s: Store, { region, peer: id, fetch }: LogRead, ctx: A
 /** Records the stores of a broadcast's targets, because the agent may not have applied the change that added them. */
 export function learnTargets(peer: Peer, { message }: RegionRaftMessage, stores: readonly StoreId[]): void {
   message.responses.forEach(({ to }, i) => {
-    if (peer.peerById(to) === null) (peer.contacts ??= new Map()).set(to, stores[i] ?? 0);
+    if (peer.peerById(to) === null) (peer.peerCache ??= new Map()).set(to, stores[i] ?? 0);
   });
 }
 
 /** Traces and meters a message that is about to be sent to store `to` on behalf of the peer on store `from`. */
-export function onPosting(
+export function onSending(
   s: Store,
   peer: Peer,
   message: RaftMessage,
@@ -95,7 +95,7 @@ export function onPosting(
   if (from === s.storeId) traceAgents(s, peer, message, to, ctx);
   if (message.type === 'MsgBroadcast' && head?.type === 'MsgSnap') {
     // Count the snapshot as sent, whether or not the neighbour sends it. If it does not arrive, it is retried.
-    peer.noteSnapshot(head.to, { term: head.term, leftUs: ctx.monotonicUs(), delegated: true });
+    peer.noteSnapshot(head.to, { term: head.term, sentUs: ctx.monotonicUs(), delegated: true });
   } else if (message.type === 'MsgBroadcastResp') s.meter.countAction('snapshot-refused');
   else if (message.type === 'MsgSnap' && from !== s.storeId) s.meter.countAction('snapshot');
   else meterAppend(s, peer, message, from, to);

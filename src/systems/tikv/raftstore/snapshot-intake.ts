@@ -8,7 +8,7 @@ import type { Store } from './state.ts';
  * arrives, so a single one is not delayed, but snapshots from several senders queue.
  */
 
-export interface IntakeTimer {
+export interface SnapshotWrittenTimer {
   readonly kind: 'snapshot-written';
   readonly item: RegionRaftMessage;
 }
@@ -17,23 +17,23 @@ export interface IntakeTimer {
 const PACED_FROM_BYTES = MIB;
 
 /** True if the message is withheld from Raft: a snapshot that must queue, or an append that would only cause a second snapshot. */
-export function heldByIntake(s: Store, item: RegionRaftMessage, ctx: ActorContext): boolean {
+export function isHeldByReceiveQueue(s: Store, item: RegionRaftMessage, ctx: ActorContext): boolean {
   const { type, snapshot } = item.message;
-  if (type === 'MsgApp') return s.incoming.length > 0 && s.incoming.includes(item.region);
+  if (type === 'MsgApp') return s.receivingSnapshots.length > 0 && s.receivingSnapshots.includes(item.region);
   const bytes = snapshot?.data?.bytes ?? 0;
   if (type !== 'MsgSnap' || bytes < PACED_FROM_BYTES) return false;
   const nowUs = ctx.monotonicUs();
-  s.intakeUntilUs = Math.max(nowUs, s.intakeUntilUs + snapshotUs(s, bytes));
-  if (s.intakeUntilUs === nowUs) return false;
-  s.incoming = [...s.incoming, item.region];
-  const timer: IntakeTimer = { kind: 'snapshot-written', item };
-  ctx.setTimer(s.intakeUntilUs - nowUs, timer);
+  s.receiveBusyUntilUs = Math.max(nowUs, s.receiveBusyUntilUs + snapshotUs(s, bytes));
+  if (s.receiveBusyUntilUs === nowUs) return false;
+  s.receivingSnapshots = [...s.receivingSnapshots, item.region];
+  const timer: SnapshotWrittenTimer = { kind: 'snapshot-written', item };
+  ctx.setTimer(s.receiveBusyUntilUs - nowUs, timer);
   return true;
 }
 
 /** Removes a written snapshot from the receive queue, and returns its message. */
-export function leaveIntake(s: Store, { item }: IntakeTimer): RegionRaftMessage {
-  s.incoming = s.incoming.toSpliced(s.incoming.indexOf(item.region), 1);
+export function dequeueReceivedSnapshot(s: Store, { item }: SnapshotWrittenTimer): RegionRaftMessage {
+  s.receivingSnapshots = s.receivingSnapshots.toSpliced(s.receivingSnapshots.indexOf(item.region), 1);
   return item;
 }
 

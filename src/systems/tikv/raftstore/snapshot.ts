@@ -47,19 +47,19 @@ export function admitSnapshot(s: Store, snapshot: Snapshot, regionId: number, ct
   const overlapping = [...s.peers.values()].filter(
     (p) => p.region.id !== regionId && p.initialized && rangesOverlap(p.region, incoming),
   );
-  const makesRoom = (p: Peer): boolean =>
+  const isReplaceable = (p: Peer): boolean =>
     isPastMerge(p, incoming) ||
     (p.region.epoch.version < incoming.epoch.version && rangeCovers(incoming, p.region));
-  if (!overlapping.every(makesRoom)) {
+  if (!overlapping.every(isReplaceable)) {
     ctx.sometimes('raft.snapshot-overlaps-peer', true, regionId);
     return false;
   }
   // Until the snapshot is durable, a crash must leave both this peer and the overlapped ones intact (R-MERGE-ATOMIC-DESTROY).
-  if (!s.rules.mergeAtomicDestroy) clearWay(s, overlapping, ctx);
+  if (!s.rules.mergeAtomicDestroy) destroyOverlapped(s, overlapping, ctx);
   return true;
 }
 
-function clearWay(s: Store, stale: readonly Peer[], ctx: ActorContext): void {
+function destroyOverlapped(s: Store, stale: readonly Peer[], ctx: ActorContext): void {
   for (const peer of stale) destroyPeer(s, peer, ['gone.range-taken'], ctx, 'overtaken');
 }
 
@@ -76,12 +76,12 @@ export function installSnapshot(s: Store, peer: Peer, snapshot: Snapshot, ctx: A
     region.id,
   );
   ctx.sometimes('raft.snapshot-on-joint-peer', isInJointConsensus(peer.region), region.id);
-  ctx.sometimes('raft.snapshot-on-merge-target', peer.waitsFor !== 0, region.id);
+  ctx.sometimes('raft.snapshot-on-merge-target', peer.awaitedSource !== 0, region.id);
   const stale = [...s.peers.values()].filter(
     (p) => p !== peer && p.initialized && rangesOverlap(p.region, region),
   );
   ctx.sometimes('raft.snapshot-destroys-peer', stale.length > 0, region.id);
-  clearWay(s, stale, ctx);
+  destroyOverlapped(s, stale, ctx);
   const { entries, bytes } = s.engine.replaceRange(region, data);
   clearOutside(s, peer.region, region);
   peer.region = region;
@@ -93,7 +93,7 @@ export function installSnapshot(s: Store, peer: Peer, snapshot: Snapshot, ctx: A
   peer.committed = Math.max(peer.committed, snapshot.index);
   peer.mergeState = null;
   peer.applying = SHARED_EMPTY_LIST;
-  peer.waitsFor = 0;
+  peer.awaitedSource = 0;
   maxTsFromSnapshot(s, peer, maxTs);
   if (gcSafePoint > s.gcSafePoint) s.gcSafePoint = gcSafePoint;
   ctx.trace({
@@ -133,16 +133,16 @@ function outside(before: KeyRange, after: KeyRange): KeyRange[] {
  */
 const SNAPSHOT_PROBE_TICKS = 30;
 
-export function onSnapshotLeft(s: Store, { region, message }: RegionRaftMessage, ctx: ActorContext): void {
+export function onSnapshotSent(s: Store, { region, message }: RegionRaftMessage, ctx: ActorContext): void {
   const peer = s.peers.get(region);
   const { to, term } = message;
-  if (peer?.snapshotsSent?.get(to)?.term === term) peer.noteSnapshot(to, { term, leftUs: ctx.monotonicUs() });
+  if (peer?.snapshotsSent?.get(to)?.term === term) peer.noteSnapshot(to, { term, sentUs: ctx.monotonicUs() });
 }
 
 export function checkSnapshots(s: Store, peer: Peer, ctx: ActorContext): void {
   const limitUs = SNAPSHOT_PROBE_TICKS * s.options.config.raft.tickUs;
-  for (const [id, { leftUs, delegated }] of peer.snapshotsSent ?? []) {
-    if (leftUs === null || ctx.monotonicUs() - leftUs < limitUs) continue;
+  for (const [id, { sentUs, delegated }] of peer.snapshotsSent ?? []) {
+    if (sentUs === null || ctx.monotonicUs() - sentUs < limitUs) continue;
     ctx.sometimes('raft.snapshot-unanswered', true, peer.region.id);
     peer.forgetSnapshot(id);
     peer.raft.reportSnapshot(id, delegated !== true);
@@ -152,7 +152,7 @@ export function checkSnapshots(s: Store, peer: Peer, ctx: ActorContext): void {
 /** Reports a sent snapshot as failed, after the connection to its receiver broke. */
 export function failSnapshot(peer: Peer, id: PeerId): void {
   const sent = peer.snapshotsSent?.get(id);
-  if (sent === undefined || sent.leftUs === null || sent.delegated === true) return;
+  if (sent === undefined || sent.sentUs === null || sent.delegated === true) return;
   peer.forgetSnapshot(id);
   peer.raft.reportSnapshot(id, false);
 }

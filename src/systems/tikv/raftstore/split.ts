@@ -5,7 +5,7 @@ import { observeAdmin } from './observe.ts';
 import { clearUnowned } from './destroy.ts';
 import type { SplitCommand } from './command.ts';
 import { splitLocks } from './memory-locks.ts';
-import { announceRegion, traceBeginning } from './metadata.ts';
+import { announceRegion, traceInitialState } from './metadata.ts';
 import { heartbeatPd, reportSplit } from './pd-reports.ts';
 import type { Peer } from './peer.ts';
 import { onRaftMessage } from './messages.ts';
@@ -49,12 +49,13 @@ export function applySplit(
     reportSplit(s, [...children, parent], ctx);
     heartbeatPd(s, peer, ctx);
   }
-  if (!peer.isLeader) peer.unled = [...peer.unled, ...created.map((child) => child.region.id)];
+  if (!peer.isLeader)
+    peer.uncampaignedChildren = [...peer.uncampaignedChildren, ...created.map((child) => child.region.id)];
   for (const child of created) {
     if (peer.isLeader) child.raft.campaign();
     s.touch(child, ctx);
-    const early = s.early.get(child.region.id);
-    s.early.delete(child.region.id);
+    const early = s.pendingMessages.get(child.region.id);
+    s.pendingMessages.delete(child.region.id);
     ctx.sometimes('split.message-before-split', early !== undefined, child.region.id);
     if (early !== undefined) onRaftMessage(s, early, ctx);
   }
@@ -64,15 +65,15 @@ export function applySplit(
  * Campaigns for the new Regions of a split if the parent's former leader stepped down before applying it. No peer has campaigned for them
  * then, and they would wait for an election timeout (tikv#12410).
  */
-export function campaignForParts(s: Store, parent: Peer, ctx: ActorContext): void {
-  for (const id of parent.unled) {
+export function campaignForChildren(s: Store, parent: Peer, ctx: ActorContext): void {
+  for (const id of parent.uncampaignedChildren) {
     const child = s.peers.get(id);
     if (child === undefined || child.raft.term > INIT_TERM || child.raft.role !== 'follower') continue;
     ctx.sometimes('split.campaign-by-next-leader', true, id);
     child.raft.campaign();
     s.touch(child, ctx);
   }
-  parent.unled = SHARED_EMPTY_LIST;
+  parent.uncampaignedChildren = SHARED_EMPTY_LIST;
 }
 
 /** Creates this store's peer of a new Region. Returns null if that peer was already removed, or already initialized by a snapshot. */
@@ -81,15 +82,15 @@ function createChild(s: Store, region: Region, ctx: ActorContext): Peer | null {
   const tombstone = s.tombstones.get(region.id);
   const existing = s.peers.get(region.id);
   if (existing?.initialized === true) return null;
-  const buried = tombstone !== undefined && (tombstone.merged || tombstone.peer >= (mine?.id ?? 0));
+  const isTombstoned = tombstone !== undefined && (tombstone.merged || tombstone.peer >= (mine?.id ?? 0));
   // The new Region removed this store's peer before the split was applied here.
-  if (mine === undefined || buried || (existing !== undefined && existing.id > mine.id)) {
+  if (mine === undefined || isTombstoned || (existing !== undefined && existing.id > mine.id)) {
     clearUnowned(s, region);
     return null;
   }
   s.peers.delete(region.id);
   const child = s.createPeer(region, mine.id);
-  traceBeginning(s, child, ctx);
+  traceInitialState(s, child, ctx);
   return child;
 }
 

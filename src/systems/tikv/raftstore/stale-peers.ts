@@ -3,7 +3,7 @@ import type { ActorContext } from '../../../sim/actor.ts';
 import type { CheckStalePeer } from '../msg.ts';
 import { destroyPeer, hasUnappliedMerge } from './destroy.ts';
 import { ANY_PEER, sendGc, wasRemovedBeforeMerge } from './gc-peers.ts';
-import { doubtSilentLeader, wake } from './hibernate.ts';
+import { checkSilentLeader, wake } from './hibernate.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
@@ -17,7 +17,7 @@ import type { Store } from './state.ts';
  */
 export function checkStale(s: Store, peer: Peer, ctx: ActorContext): void {
   const { abnormalLeaderMissingUs, maxLeaderMissingUs } = s.options.config.store;
-  doubtSilentLeader(s, peer);
+  checkSilentLeader(s, peer);
   if (hasLeader(peer)) {
     peer.leaderMissingUs = null;
     return;

@@ -29,13 +29,13 @@ import { ConcurrencyManager } from '../locks.ts';
 import type { RegionRaftMessage } from '../msg.ts';
 import { StoreTimestamps } from '../timestamps.ts';
 import { serverLimitValue, type LoweredLimits } from '../../../model/server-limits.ts';
-import type { GivenAnswer } from './answers.ts';
+import type { QuorumReply } from './answers.ts';
 import { Meter } from './meter.ts';
 import { Peer } from './peer.ts';
 import { SlowScore } from './slow-score.ts';
 import { confStateOf, makePeerStorage } from './peer-storage.ts';
 import { recoverApplied } from './unpersisted.ts';
-import { ZoneBook } from './zones.ts';
+import { ZoneTable } from './zones.ts';
 import type {
   AtomicServer,
   ObservedCommand,
@@ -203,20 +203,20 @@ export class Store {
   pollScheduled = false;
   outbox = new Map<StoreId, readonly RegionRaftMessage[]>();
   /** True if the outbox has messages. */
-  posted = false;
+  hasOutgoing = false;
   /** True if an fsync is in progress. Writes queued meanwhile go into the next one. */
   writing = false;
   /** The slowness of the store's disk, as reported to PD. */
   slowScore = new SlowScore();
   writeQueue: readonly RaftWrite[] = SHARED_EMPTY_LIST;
   /** The latest Raft message for each Region that a split has yet to create here. */
-  early = new Map<RegionId, RegionRaftMessage>();
+  pendingMessages = new Map<RegionId, RegionRaftMessage>();
   /** The Regions whose received snapshot is queued to be written. */
-  incoming: readonly RegionId[] = SHARED_EMPTY_LIST;
+  receivingSnapshots: readonly RegionId[] = SHARED_EMPTY_LIST;
   /** The time by which all received snapshots will be written (monotonic µs). */
-  intakeUntilUs = 0;
+  receiveBusyUntilUs = 0;
   /** Splits that wait for ids from PD, by request id. */
-  splitAsks = new Map<
+  pendingSplits = new Map<
     number,
     {
       readonly region: RegionId;
@@ -249,12 +249,12 @@ export class Store {
   /** The time of the peers' next tick (monotonic µs). */
   nextTickUs = 0;
   /** The store's recent replies to quorum requests, kept for display (`answers.ts`). */
-  answers = new Map<string, GivenAnswer>();
+  answers = new Map<string, QuorumReply>();
   applyQueued = 0;
   /** The traffic sent to each other store. Kept across restarts, since the bill covers the whole run. */
   meter = new Meter();
   /** The stores' zones, as last reported by PD. */
-  zones = new ZoneBook();
+  zones = new ZoneTable();
 
   constructor(
     options: StoreOptions,
@@ -348,19 +348,19 @@ export class Store {
     copy.pd = this.pd.clone();
     copy.reportToPd = this.reportToPd;
     copy.timestamps = this.timestamps.clone(copy.pd);
-    copy.posted = this.posted;
+    copy.hasOutgoing = this.hasOutgoing;
     copy.dirty = sliceOrSharedEmpty(this.dirty);
     copy.pollScheduled = this.pollScheduled;
     for (const [store, messages] of this.outbox) copy.outbox.set(store, sliceOrSharedEmpty(messages));
     copy.writing = this.writing;
     copy.slowScore = this.slowScore.clone();
     copy.writeQueue = sliceOrSharedEmpty(this.writeQueue);
-    for (const [region, message] of this.early) copy.early.set(region, message);
-    for (const [id, ask] of this.splitAsks) copy.splitAsks.set(id, ask);
+    for (const [region, message] of this.pendingMessages) copy.pendingMessages.set(region, message);
+    for (const [id, ask] of this.pendingSplits) copy.pendingSplits.set(id, ask);
     for (const [id, pending] of this.pendingMerges) copy.pendingMerges.set(id, pending);
     for (const [id, pending] of this.pendingConfChanges) copy.pendingConfChanges.set(id, pending);
-    copy.incoming = this.incoming;
-    copy.intakeUntilUs = this.intakeUntilUs;
+    copy.receivingSnapshots = this.receivingSnapshots;
+    copy.receiveBusyUntilUs = this.receiveBusyUntilUs;
     copy.fences = new Map(this.fences);
     copy.failedStores = this.failedStores;
     copy.proposedWrites = this.proposedWrites;

@@ -4,8 +4,8 @@ import type { ActorContext } from '../../../sim/actor.ts';
 import type { TsReady } from '../timestamps.ts';
 import type { Peer } from './peer.ts';
 import { markLease } from './propose.ts';
-import { leadClock } from './region-max-ts.ts';
-import { campaignForParts } from './split.ts';
+import { advanceClockForLeader } from './region-max-ts.ts';
+import { campaignForChildren } from './split.ts';
 import type { Store } from './state.ts';
 import { persistFirst } from './unpersisted.ts';
 import { commitEagerly } from './urgent.ts';
@@ -30,20 +30,20 @@ export function onBecomeLeader(s: Store, peer: Peer, ctx: ActorContext): void {
   persistFirst(peer, peer.raft.lastIndex);
   ctx.sometimes(
     'raft.leader-elected-during-merge',
-    peer.mergeState !== null || peer.waitsFor !== 0,
+    peer.mergeState !== null || peer.awaitedSource !== 0,
     peer.region.id,
   );
   ctx.sometimes('raft.leader-elected-in-joint-state', isInJointConsensus(peer.region), peer.region.id);
   peer.rollbackVotes = SHARED_EMPTY_LIST;
   const nowUs = ctx.monotonicUs();
-  peer.heardUs = new Map(peer.region.peers.map(({ id }) => [id, nowUs]));
-  if (peer.unled.length > 0) campaignForParts(s, peer, ctx);
+  peer.peerHeartbeatsUs = new Map(peer.region.peers.map(({ id }) => [id, nowUs]));
+  if (peer.uncampaignedChildren.length > 0) campaignForChildren(s, peer, ctx);
   // Writes and reads from the peer's time as a follower do not count in the flow that it reports to PD.
   peer.reportedWrites = peer.writesApplied;
   peer.reportedReads = peer.readsServed;
   peer.load = null;
   peer.reportedUs = nowUs;
-  leadClock(s, peer, s.rules.rmtLeader, ctx);
+  advanceClockForLeader(s, peer, s.rules.rmtLeader, ctx);
   // In this variant the flush made as a candidate counts for the whole term, although it came too early (migration#196).
   const early = s.options.config.causalTs.flushOn === 'candidate';
   requireFlush(s, peer, s.rules.flushLeader && !early, ctx);
@@ -57,9 +57,9 @@ export function onCampaign(s: Store, peer: Peer, ctx: ActorContext): void {
 }
 
 /** Resynchronizes timestamps after a peer has applied CommitMerge, because another store may have timestamped the absorbed data. */
-export function onAbsorbed(s: Store, peer: Peer, ctx: ActorContext): void {
+export function onCommitMergeApplied(s: Store, peer: Peer, ctx: ActorContext): void {
   if (peer.isLeader) {
-    leadClock(s, peer, s.rules.rmtMerge, ctx);
+    advanceClockForLeader(s, peer, s.rules.rmtMerge, ctx);
     requireFlush(s, peer, s.rules.flushMerge, ctx);
   } else if (s.rules.flushMerge && s.timestamps.clock === null) {
     // A follower flushes too, though no write waits for it (tikv: components/raftstore/src/store/fsm/peer.rs, on_ready_commit_merge).

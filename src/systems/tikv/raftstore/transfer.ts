@@ -36,7 +36,7 @@ export function bestCandidate(
   return best[best.length > 1 ? ctx.rng('transfer').below(best.length) : 0]?.storeId;
 }
 
-export function wishTransfer(
+export function requestTransfer(
   s: Store,
   peer: Peer,
   operator: number,

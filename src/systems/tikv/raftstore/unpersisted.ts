@@ -10,14 +10,19 @@ import type { Store } from './state.ts';
  *     ─────────────────────────────▶ disk first ─────────────────▶ up to `maxApplyUnpersisted` entries ahead of the disk
  */
 export function persistFirst(peer: Peer, index: number): void {
-  peer.persistFirst = Math.max(peer.persistFirst, index);
+  peer.persistBeforeApplyIndex = Math.max(peer.persistBeforeApplyIndex, index);
   peer.raft.setMaxApplyUnpersisted(0);
 }
 
 /** Lets the leader apply unpersisted entries again, once it has applied the index given to {@link persistFirst}. */
-export function mayRunAhead(s: Store, peer: Peer): void {
-  if (peer.persistFirst === 0 || peer.appliedIndex < peer.persistFirst || peer.raft.role !== 'leader') return;
-  peer.persistFirst = 0;
+export function allowApplyUnpersisted(s: Store, peer: Peer): void {
+  if (
+    peer.persistBeforeApplyIndex === 0 ||
+    peer.appliedIndex < peer.persistBeforeApplyIndex ||
+    peer.raft.role !== 'leader'
+  )
+    return;
+  peer.persistBeforeApplyIndex = 0;
   peer.raft.setMaxApplyUnpersisted(s.options.config.raft.maxApplyUnpersisted);
 }
 

@@ -15,7 +15,7 @@ import type { PeerChange } from './command.ts';
 import { destroyPeer } from './destroy.ts';
 import { wake } from './hibernate.ts';
 import { proposeChange } from './members.ts';
-import { announceRegion, traceBeginning } from './metadata.ts';
+import { announceRegion, traceInitialState } from './metadata.ts';
 import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
@@ -64,7 +64,7 @@ function force(s: Store, { region, without }: ForceLeader, ctx: ActorContext): v
 }
 
 /** Takes the next step of a forced leader's recovery. Called at every tick. */
-export function leadByForce(s: Store, peer: Peer, ctx: ActorContext): void {
+export function tickForcedLeader(s: Store, peer: Peer, ctx: ActorContext): void {
   const { raft, region, forcedWithout: without } = peer;
   // A pending merge is rolled back once its target's membership has changed (`merge.ts`).
   if (peer.appliedIndex < raft.lastIndex || raft.confChangePending || peer.mergeState !== null) return;
@@ -107,7 +107,7 @@ function create(s: Store, { region }: CreateRegion, ctx: ActorContext): void {
   ctx.sometimes('raft.empty-region-created', true, region.id);
   s.engine.clearRange(region);
   const peer = s.createPeer(region, region.peers[0]?.id ?? 0);
-  traceBeginning(s, peer, ctx);
+  traceInitialState(s, peer, ctx);
   announceRegion(s, peer, 'created', peer.appliedIndex, ctx);
   peer.raft.campaign();
   s.touch(peer, ctx);

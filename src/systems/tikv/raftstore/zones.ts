@@ -1,9 +1,9 @@
 import type { StoreId } from '../../../model/ids.ts';
 
 /** A table of the stores' zones, taken from their labels. Zones decide which replica forwards entries to which. */
-export class ZoneBook {
+export class ZoneTable {
   /** The table's version, incremented at every change. */
-  edition = 0;
+  version = 0;
   /** The zone of each store. Zones are numbered from 1, in the order in which their names were first seen. */
   private readonly labels = new Map<StoreId, number>();
   private readonly names: string[] = [];
@@ -33,12 +33,12 @@ export class ZoneBook {
     const zone = this.names.indexOf(name) + 1;
     if (this.labels.get(store) === zone) return;
     this.labels.set(store, zone);
-    this.edition++;
+    this.version++;
   }
 
-  clone(): ZoneBook {
-    const copy = new ZoneBook();
-    copy.edition = this.edition;
+  clone(): ZoneTable {
+    const copy = new ZoneTable();
+    copy.version = this.version;
     for (const [store, zone] of this.labels) copy.labels.set(store, zone);
     copy.names.push(...this.names);
     return copy;

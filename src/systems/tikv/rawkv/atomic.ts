@@ -11,8 +11,8 @@ import type { Peer } from '../raftstore/peer.ts';
 import { leaseHolds, readIndex } from '../raftstore/reads.ts';
 import type { Store } from '../raftstore/state.ts';
 import { Latches } from '../txn/latches.ts';
-import { answerNever } from '../errors.ts';
-import { neverTaken } from './limits.ts';
+import { answerPermanentFailure } from '../errors.ts';
+import { permanentFailureOf } from './limits.ts';
 import type { RawService, Stamp } from './service.ts';
 
 /** An atomic command in progress. Immutable: each step replaces it. */
@@ -70,9 +70,9 @@ export class AtomicCommands {
   }
 
   onCas(from: ProcessId, message: RawCas, ctx: ActorContext, attempts = 0): void {
-    const never = neverTaken('raw_compare_and_swap', message.key, message.value);
+    const never = permanentFailureOf('raw_compare_and_swap', message.key, message.value);
     if (never !== null) {
-      answerNever('raw.cas-response', { from, ...message }, never, ctx);
+      answerPermanentFailure('raw.cas-response', { from, ...message }, never, ctx);
       return;
     }
     const peer = this.raw.check(message, [message.key]);

@@ -13,7 +13,7 @@ export const ENTRY_BYTES_MAX = 8 * 1_024 * 1_024;
 const RAW_MODE = 'r';
 
 /** Returns the permanent failure for a request with this key and value, or null if they are valid. An empty key is valid. */
-export function neverTaken(command: string, key: string, value: string | null): ClientFailure | null {
+export function permanentFailureOf(command: string, key: string, value: string | null): ClientFailure | null {
   if (key.length > KEY_BYTES_MAX) return ['failure.key-too-large', key.length, KEY_BYTES_MAX];
   if (!encodeRawKey(key).startsWith(RAW_MODE)) return ['failure.invalid-key-mode', command, key];
   return value !== null && simulatedSizeOf(value) > ENTRY_BYTES_MAX

@@ -10,21 +10,21 @@ import { TS_ZERO } from '../../../model/ts.ts';
 import { simulatedSizeOf } from '../../../model/value.ts';
 import type { BusyReason } from '../../../model/words/clients.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
-import { epochNotMatch, NEVER_BYTES } from '../errors.ts';
+import { epochNotMatch, PERMANENT_FAILURE_BYTES } from '../errors.ts';
 import type { RawBatchGet, RawFound, RawScan, RegionError, ScannedRow } from '../msg.ts';
 import type { Peer } from '../raftstore/peer.ts';
 import { leaseHolds, readIndex } from '../raftstore/reads.ts';
 import type { Store } from '../raftstore/state.ts';
 import { expired } from './expiry.ts';
-import { neverTaken } from './limits.ts';
+import { permanentFailureOf } from './limits.ts';
 import type { RawService } from './service.ts';
 
-type ReadOfMany = RawBatchGet | RawScan;
+type MultiKeyRead = RawBatchGet | RawScan;
 
 const ANSWER_BYTES = 32;
 
 /** Serves batch gets and scans. Each reads all its keys in one Region at one read index, or under one lease. */
-export class ReadsOfMany {
+export class MultiKeyReads {
   private readonly s: Store;
   private readonly raw: RawService;
 
@@ -33,13 +33,17 @@ export class ReadsOfMany {
     this.raw = raw;
   }
 
-  on(from: ProcessId, message: ReadOfMany, ctx: ActorContext): void {
+  on(from: ProcessId, message: MultiKeyRead, ctx: ActorContext): void {
     if (message.kind === 'raw.batch-get') {
       for (const key of message.keys) {
-        const never = neverTaken('raw_batch_get', key, null);
+        const never = permanentFailureOf('raw_batch_get', key, null);
         if (never === null) continue;
         const { request, call } = message;
-        const answer = { kind: 'raw.batch-get-response', bytes: ANSWER_BYTES + NEVER_BYTES, found: [] };
+        const answer = {
+          kind: 'raw.batch-get-response',
+          bytes: ANSWER_BYTES + PERMANENT_FAILURE_BYTES,
+          found: [],
+        };
         ctx.send(from, { ...answer, ...{ request, call, error: null, never } });
         return;
       }
@@ -57,14 +61,14 @@ export class ReadsOfMany {
     ctx.send(from, { kind: 'raw.scan-response', bytes: ANSWER_BYTES, ...answer });
   }
 
-  private read(from: ProcessId, message: ReadOfMany, ctx: ActorContext): void {
+  private read(from: ProcessId, message: MultiKeyRead, ctx: ActorContext): void {
     const peer = this.raw.check(message, keysOf(message));
     if ('type' in peer) this.refuse(from, message, peer, ctx);
     else if (leaseHolds(peer, ctx)) this.onReady(peer, from, message, ctx);
     else readIndex(this.s, peer, { type: 'many', from, message }, ctx);
   }
 
-  onReady(peer: Peer, from: ProcessId, message: ReadOfMany, ctx: ActorContext): void {
+  onReady(peer: Peer, from: ProcessId, message: MultiKeyRead, ctx: ActorContext): void {
     // The Region may have shrunk while the read waited for its index (R-READ-EPOCH-RECHECK).
     if (this.s.rules.readEpochRecheck && message.epoch.version !== peer.region.epoch.version) {
       this.refuse(from, message, epochNotMatch(peer), ctx);
@@ -85,7 +89,7 @@ export class ReadsOfMany {
     ctx.send(from, { kind: 'raw.scan-response', bytes, ...{ request, call, rows, error: null } });
   }
 
-  refuse(from: ProcessId, message: ReadOfMany, error: RegionError, ctx: ActorContext): void {
+  refuse(from: ProcessId, message: MultiKeyRead, error: RegionError, ctx: ActorContext): void {
     const { request, call } = message;
     const kind = message.kind === 'raw.scan' ? 'raw.scan-response' : 'raw.batch-get-response';
     const nothing: { rows: readonly ScannedRow[]; found: readonly RawFound[] } = { rows: [], found: [] };
@@ -131,7 +135,7 @@ export class ReadsOfMany {
   }
 }
 
-function keysOf(message: ReadOfMany): readonly string[] {
+function keysOf(message: MultiKeyRead): readonly string[] {
   return message.kind === 'raw.batch-get' ? message.keys : [];
 }
 

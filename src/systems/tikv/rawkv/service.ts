@@ -5,15 +5,15 @@ import { TS_ZERO } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { BusyReason } from '../../../model/words/clients.ts';
 import type { ActorContext } from '../../../sim/actor.ts';
-import { answerGet, answerNever, answerWrite, epochNotMatch, notLeader } from '../errors.ts';
+import { answerGet, answerPermanentFailure, answerWrite, epochNotMatch, notLeader } from '../errors.ts';
 import type { Caller, RawFound, RawGet, RawWrite, ReceivedWrite, RegionError } from '../msg.ts';
 import type { RegionEpoch } from '../../../model/region.ts';
 import { Peer } from '../raftstore/peer.ts';
-import { neverTaken } from './limits.ts';
+import { permanentFailureOf } from './limits.ts';
 import { AtomicCommands } from './atomic.ts';
 import type { AtomicState } from './atomic.ts';
 import { expired, expiryOf } from './expiry.ts';
-import { NOT_FOUND, ReadsOfMany } from './many.ts';
+import { NOT_FOUND, MultiKeyReads } from './many.ts';
 import type { Version } from '../engine.ts';
 import { writeCommand } from '../raftstore/command.ts';
 import { onStorageWork } from '../raftstore/propose.ts';
@@ -37,13 +37,13 @@ export const STORAGE_LANE = 'storage';
  */
 export class RawService {
   readonly atomic: AtomicCommands;
-  readonly many: ReadsOfMany;
+  readonly many: MultiKeyReads;
   private readonly s: Store;
 
   constructor(store: Store, atomic: AtomicState | null = null) {
     this.s = store;
     this.atomic = new AtomicCommands(store, this, atomic);
-    this.many = new ReadsOfMany(store, this);
+    this.many = new MultiKeyReads(store, this);
   }
 
   /* ---- writes ---------------------------------------------------------------------------------------------- */
@@ -52,9 +52,9 @@ export class RawService {
     const { request, call, region, epoch, pairs, fence } = incoming;
     const message: ReceivedWrite = { request, call, region, epoch, pairs, receivedUs: ctx.monotonicUs() };
     for (const { key, value } of pairs) {
-      const never = neverTaken(commandOf(value, pairs.length), key, value);
+      const never = permanentFailureOf(commandOf(value, pairs.length), key, value);
       if (never === null) continue;
-      answerNever('raw.write-response', callerOf(from, message), never, ctx);
+      answerPermanentFailure('raw.write-response', callerOf(from, message), never, ctx);
       return;
     }
     if (fence !== undefined && fence.token < (this.s.fences.get(fence.scope) ?? 0)) {
@@ -213,9 +213,9 @@ export class RawService {
   /* ---- reads ------------------------------------------------------------------------------------------------ */
 
   onGet(from: ProcessId, message: RawGet, ctx: ActorContext): void {
-    const never = neverTaken('raw_get', message.key, null);
+    const never = permanentFailureOf('raw_get', message.key, null);
     if (never !== null) {
-      answerNever('raw.get-response', callerOf(from, message), never, ctx);
+      answerPermanentFailure('raw.get-response', callerOf(from, message), never, ctx);
       return;
     }
     const checked = this.checkRequest(message.region, message.epoch, message.key, null);

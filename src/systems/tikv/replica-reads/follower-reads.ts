@@ -90,12 +90,12 @@ export class FollowerReads {
    * Handles a follower's MsgReadIndex: checks for locks, and replies at once if the lease holds. Returns the message for Raft, or null
    * (tikv: src/server/raftkv/mod.rs, ReplicaReadLockChecker; components/raftstore/src/store/peer.rs, step).
    */
-  onAsked(peer: Peer, message: RaftMessage, ctx: ActorContext): RaftMessage | null {
+  onReadIndexRequest(peer: Peer, message: RaftMessage, ctx: ActorContext): RaftMessage | null {
     const { s } = this;
     const isLeader = peer.raft.role === 'leader';
     ctx.sometimes('read.index-asked-of-former-leader', !isLeader, peer.region.id);
     // Raft forwards the request to the leader, whose locks are the ones that count.
-    if (!isLeader && this.holds('R-REPLICA-LOCKS-AT-LEADER')) return message;
+    if (!isLeader && this.isRuleOn('R-REPLICA-LOCKS-AT-LEADER')) return message;
     const context = JSON.stringify(this.checked(JSON.parse(message.context) as ReadContext));
     if (!isLeader || !leaseHolds(peer, ctx) || message.from === peer.id) return { ...message, context };
     traceLeaseRead(s, peer, ctx);
@@ -104,7 +104,12 @@ export class FollowerReads {
     return null;
   }
 
-  onAnswered(peer: Peer, message: RaftMessage, from: StoreId, ctx: ActorContext): RaftMessage | null {
+  onReadIndexResponse(
+    peer: Peer,
+    message: RaftMessage,
+    from: StoreId,
+    ctx: ActorContext,
+  ): RaftMessage | null {
     const { raft } = peer;
     const { index, term } = message;
     const { id, reader, locked } = JSON.parse(message.context) as ReadContext;
@@ -115,7 +120,7 @@ export class FollowerReads {
       raft.appendCommitted(index, term, [], index);
     if (locked === undefined) {
       ctx.sometimes('read.follower-waits-for-apply', index > peer.appliedIndex, peer.region.id);
-      return { ...message, context, index: this.holds('R-REPLICA-APPLIED') ? index : 0 };
+      return { ...message, context, index: this.isRuleOn('R-REPLICA-APPLIED') ? index : 0 };
     }
     const read = peer.reads.find((each) => each.context === context);
     const get = read === undefined ? null : getOf(read);
@@ -134,12 +139,12 @@ export class FollowerReads {
     if (request === undefined) return rest;
     const { locks } = this.s;
     const { key, ts } = request;
-    if (this.holds('R-REPLICA-MAX-TS')) locks.updateMaxTs(ts);
-    const lock = this.holds('R-REPLICA-LOCKS') ? locks.txnLock(key) : null;
+    if (this.isRuleOn('R-REPLICA-MAX-TS')) locks.updateMaxTs(ts);
+    const lock = this.isRuleOn('R-REPLICA-LOCKS') ? locks.txnLock(key) : null;
     return lock !== null && conflicts(lock, ts) ? { ...rest, locked: keyIsLocked(key, lock) } : rest;
   }
 
-  private holds(rule: string): boolean {
+  private isRuleOn(rule: string): boolean {
     return ruleOn(this.s.options.rules, rule);
   }
 

@@ -46,9 +46,9 @@ export class SafeTsResolver {
   private readonly rounds: Rounds;
   private readonly tracked = new Map<RegionId, Tracked>();
   /** The id of the call to PD in flight, or 0. The ids are negative, to distinguish them from those of the store's timestamp cache. */
-  private asking: number;
+  private tsoCallId: number;
   /** True if the next round has been brought forward. */
-  private isHurried: boolean;
+  private isAdvancedEarly: boolean;
 
   constructor(
     private readonly s: Store,
@@ -57,8 +57,8 @@ export class SafeTsResolver {
   ) {
     const rules = ruleFlags(s.options.rules, { ...CDC_RULES, rtsHonourDiscard: 'R-SAFE-TS-MERGE-STOP' });
     this.rounds = former?.rounds.clone(s) ?? new Rounds(s, rules, 'safe-ts');
-    this.asking = former?.asking ?? 0;
-    this.isHurried = former?.isHurried ?? false;
+    this.tsoCallId = former?.tsoCallId ?? 0;
+    this.isAdvancedEarly = former?.isAdvancedEarly ?? false;
     for (const [region, each] of former?.tracked ?? [])
       this.tracked.set(region, { ...each, locks: each.locks.clone() });
   }
@@ -76,26 +76,26 @@ export class SafeTsResolver {
   }
 
   /** Brings the next round forward, because a stale read was well above a leader's safe ts. */
-  hurry(ctx: ActorContext): void {
-    if (this.isHurried || this.s.options.config.reads.advanceTsIntervalUs <= ROUNDS_APART_US) return;
+  advanceEarly(ctx: ActorContext): void {
+    if (this.isAdvancedEarly || this.s.options.config.reads.advanceTsIntervalUs <= ROUNDS_APART_US) return;
     ctx.sometimes('read.round-brought-forward');
-    this.isHurried = true;
+    this.isAdvancedEarly = true;
     this.rounds.arm(Math.max(0, this.rounds.dueUs + ROUNDS_APART_US - ctx.monotonicUs()), ctx);
   }
 
   onTimer(timer: Timer, ctx: ActorContext): void {
     const due = timer as RoundDue | TsoTimeout;
     if (due.kind === 'safe-ts.tso-timeout') {
-      if (due.id === this.asking) this.begin(null, ctx);
+      if (due.id === this.tsoCallId) this.begin(null, ctx);
     } else if (due.kind === 'safe-ts.min-ts') {
-      if (due.lastDueUs === this.rounds.dueUs && this.asking === 0 && !this.rounds.isOpen) this.askPd(ctx);
+      if (due.lastDueUs === this.rounds.dueUs && this.tsoCallId === 0 && !this.rounds.isOpen) this.askPd(ctx);
     } else this.publish(this.rounds.onTimeout(timer, ctx), ctx);
   }
 
   /** Starts a round with PD's timestamp. Returns false if the response is for the store's timestamp cache instead. */
   onTso({ id, last, error }: TsoResponse, ctx: ActorContext): boolean {
     if (id >= 0) return false;
-    if (id === this.asking) this.begin(error === null ? last : null, ctx);
+    if (id === this.tsoCallId) this.begin(error === null ? last : null, ctx);
     return true;
   }
 
@@ -108,7 +108,7 @@ export class SafeTsResolver {
   }
 
   /** Returns the reason why the latest round did not advance the safe ts of a Region that this store leads, or null. */
-  blame(peer: Peer, nowUs: number): ResolvedTsHoldReason | null {
+  holdReason(peer: Peer, nowUs: number): ResolvedTsHoldReason | null {
     const { withoutTs, unconfirmed, heldBy: guard, candidate } = this.rounds.last;
     const locks = this.locksOf(peer);
     if (peer.mergeState !== null) return ['held.merge-source'];
@@ -129,8 +129,8 @@ export class SafeTsResolver {
   private askPd(ctx: ActorContext): void {
     const id = -this.s.nextId++;
     this.rounds.dueUs = ctx.monotonicUs();
-    this.asking = id;
-    this.isHurried = false;
+    this.tsoCallId = id;
+    this.isAdvancedEarly = false;
     const request: TsoRequest = { kind: 'pd.tso-request', bytes: 24, id, count: 1 };
     this.s.sendPd(request, ctx);
     const timeout: TsoTimeout = { kind: 'safe-ts.tso-timeout', id };
@@ -138,7 +138,7 @@ export class SafeTsResolver {
   }
 
   private begin(ts: Ts | null, ctx: ActorContext): void {
-    this.asking = 0;
+    this.tsoCallId = 0;
     this.progress.forgetGone();
     for (const region of this.tracked.keys())
       if (this.locksOf(this.s.peers.get(region)) === null) this.tracked.delete(region);

@@ -22,7 +22,7 @@ import type { ResolvedTsHoldReason } from '../../../model/words/held.ts';
 const REPORT: Timer = { kind: 'safe-ts.report' };
 
 /** A stale read that exceeds a leader's safe ts by more than this brings the next round forward. */
-const HURRY_MS = 200;
+const EARLY_ROUND_LAG_MS = 200;
 
 /** The part of a store that serves readers on any replica. */
 export class ReplicaReads implements ReplicaObserver {
@@ -108,7 +108,7 @@ export class ReplicaReads implements ReplicaObserver {
       .map((peer) => {
         const { region, isLeader, appliedIndex } = peer;
         const index = this.progress.awaitedIndex(peer);
-        const own = isLeader ? this.resolver.blame(peer, nowUs) : null;
+        const own = isLeader ? this.resolver.holdReason(peer, nowUs) : null;
         const heldBy: ResolvedTsHoldReason | null =
           index === null ? own : ['held.index-not-applied', index, appliedIndex];
         return { region, isLeader, ts: this.progress.safeTs(peer), heldBy };
@@ -119,8 +119,8 @@ export class ReplicaReads implements ReplicaObserver {
 
   onReadIndex(peer: Peer, message: RaftMessage, from: StoreId, ctx: ActorContext): RaftMessage | null {
     return message.type === 'MsgReadIndex'
-      ? this.followers.onAsked(peer, message, ctx)
-      : this.followers.onAnswered(peer, message, from, ctx);
+      ? this.followers.onReadIndexRequest(peer, message, ctx)
+      : this.followers.onReadIndexResponse(peer, message, from, ctx);
   }
 
   onCommands(peer: Peer, commands: readonly ObservedCommand[], ctx: ActorContext): void {
@@ -165,7 +165,8 @@ export class ReplicaReads implements ReplicaObserver {
       this.reads.read(from, message, 'stale', ctx);
       return true;
     }
-    if (peer.isLeader && physicalMs(message.ts) > physicalMs(safeTs) + HURRY_MS) this.resolver.hurry(ctx);
+    if (peer.isLeader && physicalMs(message.ts) > physicalMs(safeTs) + EARLY_ROUND_LAG_MS)
+      this.resolver.advanceEarly(ctx);
     if (leaseHolds(peer, ctx)) return false;
     ctx.sometimes('read.data-is-not-ready', true, message.region);
     this.reads.refuse(from, message, { type: 'DataIsNotReady', safeTs }, null, ctx);

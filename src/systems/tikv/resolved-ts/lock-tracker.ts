@@ -23,7 +23,7 @@ export interface TrackedLock {
 export class LockTracker {
   private locks = new Map<string, TrackedLock>();
   /** The changes since the snapshot, buffered until the tracker is prepared. A null `lock` means that the lock was released. */
-  private noted: { readonly key: string; readonly lock: TrackedLock | null }[] = [];
+  private buffered: { readonly key: string; readonly lock: TrackedLock | null }[] = [];
   private ready = false;
 
   /** True once the tracker knows the locks that existed before the Region was observed. */
@@ -38,8 +38,8 @@ export class LockTracker {
   prepare(existing: readonly { readonly key: string; readonly lock: Lock }[], nowUs: number): void {
     for (const { key, lock } of existing) this.locks.set(key, { key, startTs: lock.startTs, sinceUs: nowUs });
     this.ready = true;
-    for (const { key, lock } of this.noted) this.change(key, lock);
-    this.noted = [];
+    for (const { key, lock } of this.buffered) this.change(key, lock);
+    this.buffered = [];
   }
 
   track(key: string, startTs: Ts, nowUs: number): void {
@@ -74,14 +74,14 @@ export class LockTracker {
   clone(): LockTracker {
     const copy = new LockTracker();
     copy.locks = new Map(this.locks);
-    copy.noted = this.noted.slice();
+    copy.buffered = this.buffered.slice();
     copy.ready = this.ready;
     return copy;
   }
 
   private note(key: string, lock: TrackedLock | null): void {
     if (this.ready) this.change(key, lock);
-    else this.noted.push({ key, lock });
+    else this.buffered.push({ key, lock });
   }
 
   private change(key: string, lock: TrackedLock | null): void {

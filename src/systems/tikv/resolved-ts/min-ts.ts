@@ -10,7 +10,7 @@ import type { CheckLeader, LeaderInfo } from '../msg.ts';
 import { commandOf } from '../raftstore/command.ts';
 import type { Peer } from '../raftstore/peer.ts';
 import { unappliedWrites } from '../raftstore/propose.ts';
-import { notePromised } from '../raftstore/region-max-ts.ts';
+import { recordResolvedTs } from '../raftstore/region-max-ts.ts';
 import type { Store } from '../raftstore/state.ts';
 
 /** The rule switches of a resolved-ts round. */
@@ -60,7 +60,7 @@ export function chooseCandidate(
   rules: Pick<RoundRules, 'globalMinLock'>,
 ): Candidate {
   s.locks.updateMaxTs(ts0);
-  notePromised(s, ts0);
+  recordResolvedTs(s, ts0);
   const oldest = rules.globalMinLock ? s.locks.oldest() : null;
   const heldBy = oldest !== null && oldest.ts < ts0 ? oldest : null;
   const unapplied =

@@ -7,7 +7,7 @@ import type { KeyGuard } from '../locks.ts';
 import type { CheckLeader, CheckLeaderResponse, LeaderInfo } from '../msg.ts';
 import { noteRepeatedAnswer } from '../raftstore/answers.ts';
 import { wakeRegions } from '../raftstore/hibernate.ts';
-import { notePromised } from '../raftstore/region-max-ts.ts';
+import { recordResolvedTs } from '../raftstore/region-max-ts.ts';
 import type { Store } from '../raftstore/state.ts';
 import type { TrackedLock } from './lock-tracker.ts';
 import { acknowledge, chooseCandidate, startRound, whyNotConfirm } from './min-ts.ts';
@@ -30,7 +30,7 @@ export interface Resolved extends Pick<Candidate, 'candidate' | 'unapplied'> {
 /**
  * The state of a Region whose leader no quorum has confirmed. `sinceUs` is the start of the first of the consecutive rounds that failed.
  */
-interface Lack {
+interface MissingQuorum {
   readonly sinceUs: number;
   readonly agreed: readonly StoreId[];
   readonly silent: readonly StoreId[];
@@ -80,7 +80,7 @@ export class Rounds {
   /** The result of the latest round. */
   last: RoundResult = NO_ROUND;
   /** The Regions that the latest round left unconfirmed. Replaced, never changed in place. */
-  private lacks: ReadonlyMap<RegionId, Lack> = new Map();
+  private missingQuorums: ReadonlyMap<RegionId, MissingQuorum> = new Map();
 
   constructor(store: Store, rules: RoundRules, owner: Owner) {
     this.s = store;
@@ -108,7 +108,7 @@ export class Rounds {
   begin(regions: readonly RegionId[], ts0: Ts | null, ctx: ActorContext): Resolved | null {
     if (ts0 === null || regions.length === 0) {
       this.last = { ...NO_ROUND, atUs: ctx.monotonicUs(), withoutTs: regions.length > 0 };
-      this.lacks = new Map();
+      this.missingQuorums = new Map();
       this.armNext(ctx);
       return null;
     }
@@ -122,7 +122,7 @@ export class Rounds {
 
   /** Replies to another store's CheckLeader with the Regions whose leader this store confirms (R-CHECK-LEADER, R-CHECK-EPOCH). */
   answer(from: ProcessId, message: CheckLeader, ctx: ActorContext): void {
-    notePromised(this.s, message.candidate);
+    recordResolvedTs(this.s, message.candidate);
     const regions = message.infos.filter((info) => this.confirms(from, info, ctx)).map((info) => info.region);
     const response: CheckLeaderResponse = {
       kind: 'cdc.check-leader-response',
@@ -151,9 +151,9 @@ export class Rounds {
    * Returns the state of a Region that lacks a quorum. Until the open round has had time for its replies, returns that of the previous
    * round.
    */
-  lackOf(region: RegionId, nowUs: number): Lack | undefined {
+  missingQuorumOf(region: RegionId, nowUs: number): MissingQuorum | undefined {
     const { open } = this;
-    const before = this.lacks.get(region);
+    const before = this.missingQuorums.get(region);
     if (open === null) return before;
     const agreed = open.open.get(region);
     if (agreed === undefined) return undefined;
@@ -191,10 +191,10 @@ export class Rounds {
     if (round === null) return null;
     this.open = null;
     const { startedUs, silent } = round;
-    this.lacks = new Map(
+    this.missingQuorums = new Map(
       [...round.open].map(([region, agreed]) => [
         region,
-        { sinceUs: this.lacks.get(region)?.sinceUs ?? startedUs, agreed, silent },
+        { sinceUs: this.missingQuorums.get(region)?.sinceUs ?? startedUs, agreed, silent },
       ]),
     );
     const late = this.owner === 'cdc' && this.s.options.config.cdc.checkLeader === 'beforeMinTs';
@@ -232,7 +232,7 @@ export class Rounds {
     copy.open = this.open;
     copy.dueUs = this.dueUs;
     copy.last = this.last;
-    copy.lacks = new Map(this.lacks);
+    copy.missingQuorums = new Map(this.missingQuorums);
     return copy;
   }
 }

@@ -13,18 +13,21 @@ const BYTES = 48;
  * The time for which the detector keeps a wait, as a multiple of `lockWaitUs`. It outlasts the wait's timeout because the client retries
  * only after two round trips. Otherwise two waiters that alternate at the store would never be seen together.
  */
-const REMEMBERED_WAITS = 3;
+const WAIT_TTL_FACTOR = 3;
 
 /** A store's part in deadlock detection: it reports waits to the leader of the first Region, and may be that leader itself. */
 export class Deadlocks {
   private detector = new Detector();
   /** The detector's store according to PD, or 0 if unknown. Used by a store without a replica of the first Region. */
-  private named: StoreId = 0;
+  private detectorStore: StoreId = 0;
 
   constructor(private readonly s: Store) {}
 
   clone(store: Store): Deadlocks {
-    return Object.assign(new Deadlocks(store), { detector: this.detector.clone(), named: this.named });
+    return Object.assign(new Deadlocks(store), {
+      detector: this.detector.clone(),
+      named: this.detectorStore,
+    });
   }
 
   /** Reports the start or end of a wait to the detector. If this store is the detector, returns its response directly. */
@@ -36,7 +39,7 @@ export class Deadlocks {
     const { s } = this;
     if (!ruleOn(s.options.rules, 'R-TXN-DEADLOCK')) return null;
     const message: KvDetect = { kind, bytes: BYTES, waiterTs, holderTs };
-    const store = this.firstRegion()?.leaderStore ?? this.named;
+    const store = this.firstRegion()?.leaderStore ?? this.detectorStore;
     if (store === s.storeId) return this.answer(message, ctx);
     if (store !== 0) ctx.send(s.processOf(store), message);
     else if (kind === 'kv.detect') {
@@ -55,15 +58,15 @@ export class Deadlocks {
 
   /** Learns the detector's store from PD's reply. Returns true if it was unknown before, so that the waits can now be reported. */
   onRoute({ routes: [first] }: ScanRegionsResponse): boolean {
-    const wasKnown = this.named !== 0;
+    const wasKnown = this.detectorStore !== 0;
     const leader = first?.region.startKey === '' ? first.leaderStore : 0;
-    this.named = leader === this.s.storeId ? 0 : leader;
-    return !wasKnown && this.named !== 0 && this.firstRegion() === undefined;
+    this.detectorStore = leader === this.s.storeId ? 0 : leader;
+    return !wasKnown && this.detectorStore !== 0 && this.firstRegion() === undefined;
   }
 
   /** Forgets the detector's store if it is `process`, which has disconnected or is no longer the detector. */
   forget(process: ProcessId): void {
-    if (this.named !== 0 && this.s.processOf(this.named) === process) this.named = 0;
+    if (this.detectorStore !== 0 && this.s.processOf(this.detectorStore) === process) this.detectorStore = 0;
   }
 
   answer(message: KvDetect, ctx: ActorContext): KvDetectResponse | null {
@@ -76,7 +79,7 @@ export class Deadlocks {
     const response = { kind: 'kv.detect-response', bytes: BYTES, waiterTs, holderTs } as const;
     if (this.firstRegion()?.isLeader !== true) return { ...response, cycle: null };
     const nowUs = ctx.monotonicUs();
-    const untilUs = nowUs + REMEMBERED_WAITS * s.options.config.txn.lockWaitUs;
+    const untilUs = nowUs + WAIT_TTL_FACTOR * s.options.config.txn.lockWaitUs;
     const cycle = this.detector.detect(message, nowUs, untilUs);
     if (cycle === null) return null;
     ctx.sometimes('txn.deadlock-found');

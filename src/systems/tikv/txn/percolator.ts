@@ -142,7 +142,7 @@ export class Actions {
     });
     // A conflicting delete, or the transaction's own rollback record, may have been garbage-collected.
     if (message.startTs <= this.safePoint) return refusal({ type: 'GCTooEarly', safePoint: this.safePoint });
-    const inTheWay: LockInfo[] = [];
+    const blockingLocks: LockInfo[] = [];
     const admitted: Admitted[] = [];
     let minCommitTs: Ts = TS_ZERO;
     let commitTs: Ts | null = null;
@@ -150,14 +150,14 @@ export class Actions {
       const found = this.admit(message, mutation, maxReadTs);
       if ('error' in found) {
         if (found.error.type !== 'KeyIsLocked') return refusal(found.error);
-        inTheWay.push(found.error.lock);
+        blockingLocks.push(found.error.lock);
         continue;
       }
       if ('commitTs' in found) commitTs = found.commitTs;
       if ('key' in found) admitted.push(found);
       minCommitTs = maxTs(minCommitTs, 'commitTs' in found ? found.commitTs : found.lock.minCommitTs);
     }
-    const [lock, ...others] = inTheWay;
+    const [lock, ...others] = blockingLocks;
     if (lock !== undefined) return refusal({ type: 'KeyIsLocked', lock, others });
     if (message.onePc === true) commitTs ??= minCommitTs;
     for (const each of admitted) this.writeKey(message, each, minCommitTs);
@@ -180,7 +180,7 @@ export class Actions {
     const held = this.lockOf(key);
     const own = held?.startTs === startTs ? held : null;
     if (own !== null && own.type !== 'pessimistic') return { lock: own };
-    if (this.isTakenAgain(own, mutation))
+    if (this.isLockReacquired(own, mutation))
       return { error: { type: 'PessimisticLockNotFound', key: mutation.key } };
     if (own === null) {
       const outcome = outcomeOf(this.engine, key, startTs);
@@ -190,8 +190,8 @@ export class Actions {
       const isRolledBack = outcome.type === 'rolled-back';
       if (forUpdateTs !== undefined) {
         // The pessimistic lock was lost, and the key's for-update ts with it. So only a key unchanged since the start ts is safe.
-        const isOvertaken = this.rules.lostLock && (newest?.commitTs ?? TS_ZERO) >= startTs;
-        if (held !== null || isRolledBack || isOvertaken)
+        const hasNewerCommit = this.rules.lostLock && (newest?.commitTs ?? TS_ZERO) >= startTs;
+        if (held !== null || isRolledBack || hasNewerCommit)
           return { error: { type: 'PessimisticLockNotFound', key: mutation.key } };
         this.isAmended = true;
       } else {
@@ -208,7 +208,7 @@ export class Actions {
   }
 
   /** True if the fair lock that the client knows of was lost, and a delayed copy of its request has locked a newer version. */
-  private isTakenAgain(own: Lock | null, { lockTs }: Mutation): boolean {
+  private isLockReacquired(own: Lock | null, { lockTs }: Mutation): boolean {
     return this.rules.sameLock && own !== null && lockTs !== undefined && lockTs !== own.forUpdateTs;
   }
 
@@ -333,14 +333,14 @@ export class Actions {
     const lock = this.lockOf(key);
     if (lock !== null && lock.startTs === startTs) {
       this.dropLock(key, lock);
-      this.noteRollback(key, startTs);
+      this.writeRollbackRecord(key, startTs);
       return null;
     }
     const outcome = outcomeOf(this.engine, key, startTs);
     if (outcome.type === 'committed') {
       return { type: 'Committed', key: decodeRawKey(key), startTs, commitTs: outcome.commitTs };
     }
-    if (outcome.type === 'none') this.noteRollback(key, startTs);
+    if (outcome.type === 'none') this.writeRollbackRecord(key, startTs);
     return null;
   }
 
@@ -352,7 +352,7 @@ export class Actions {
   }
 
   /** Writes a rollback record, so that a delayed prewrite of the transaction fails. */
-  private noteRollback(key: string, startTs: Ts): void {
+  private writeRollbackRecord(key: string, startTs: Ts): void {
     if (!this.rules.rollbackRecord) return;
     const commit = seekWrite(this.engine, key, startTs);
     // An asynchronous commit may have got this very ts as its commit ts: its record must not be lost.
@@ -381,7 +381,7 @@ export class Actions {
     if (!message.rollbackIfNotExist) return status({ keyError: { type: 'TxnNotFound', primary, startTs } });
     if (message.resolvesPessimistic === true)
       return status({ rolledBack: true, action: 'LockNotExistDoNothing' });
-    this.noteRollback(key, startTs);
+    this.writeRollbackRecord(key, startTs);
     return status({ rolledBack: true, action: 'LockNotExistRollback' });
   }
 
@@ -395,7 +395,7 @@ export class Actions {
         return status({ rolledBack: true, action: 'TTLExpirePessimisticRollback' });
       }
       this.dropLock(key, lock);
-      this.noteRollback(key, lock.startTs);
+      this.writeRollbackRecord(key, lock.startTs);
       return status({ rolledBack: true, action: 'TTLExpireRollback' });
     }
     if (callerStartTs === TS_ZERO || lock.minCommitTs > callerStartTs) {
@@ -424,7 +424,7 @@ export class Actions {
       }
       const outcome = outcomeOf(this.engine, key, startTs);
       if (outcome.type === 'committed') commitTs = maxTs(commitTs, outcome.commitTs);
-      else if (outcome.type === 'none') this.noteRollback(key, startTs);
+      else if (outcome.type === 'none') this.writeRollbackRecord(key, startTs);
     }
     return { kind: 'kv.check-secondary-locks-response', keyError: null, locked, minCommitTs, commitTs };
   }

@@ -53,9 +53,9 @@ export class TxnReads {
 
   on(from: ProcessId, message: TxnReadMessage, ctx: ActorContext): void {
     const keys = keysOf(message);
-    const strange = keys.find((key) => !isRecordKey(key));
-    if (strange !== undefined) {
-      this.refuse(from, message, null, { type: 'InvalidKeyMode', key: strange }, ctx);
+    const invalidKey = keys.find((key) => !isRecordKey(key));
+    if (invalidKey !== undefined) {
+      this.refuse(from, message, null, { type: 'InvalidKeyMode', key: invalidKey }, ctx);
       return;
     }
     const checked = checkRequest(this.s, message, keys);
@@ -98,12 +98,12 @@ export class TxnReads {
       return;
     }
     const key = encodeRawKey(message.key);
-    const minded = (lock: Lock | null): lock is Lock =>
+    const blocksRead = (lock: Lock | null): lock is Lock =>
       lock !== null &&
       conflicts(lock, ts) &&
       !bypass.includes(lock.startTs) &&
       ruleOn(s.options.rules, 'R-TXN-READ-LOCKS');
-    const lock = [s.locks.txnLock(key), lockOf(s.engine, key)].find(minded);
+    const lock = [s.locks.txnLock(key), lockOf(s.engine, key)].find(blocksRead);
     if (lock !== undefined) {
       ctx.sometimes('txn.read-meets-memory-lock', lock === s.locks.txnLock(key), message.region);
       this.refuse(from, message, null, keyIsLocked(key, lock), ctx);

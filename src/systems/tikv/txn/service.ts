@@ -90,9 +90,9 @@ export class TxnService implements TxnServer, WaiterHost {
     waitsUntilUs: number | null = null,
   ): void {
     const userKeys = keysOf(message);
-    const strange = userKeys.find((key) => !isRecordKey(key));
-    if (strange !== undefined) {
-      const keyError: KeyError = { type: 'InvalidKeyMode', key: strange };
+    const invalidKey = userKeys.find((key) => !isRecordKey(key));
+    if (invalidKey !== undefined) {
+      const keyError: KeyError = { type: 'InvalidKeyMode', key: invalidKey };
       this.refuse(from, message, null, keyError, ctx);
       return;
     }
@@ -124,7 +124,7 @@ export class TxnService implements TxnServer, WaiterHost {
     this.onCommand(from, message, ctx, untilUs);
   }
 
-  turnAway({ from, message }: Waiter, error: KeyError, ctx: ActorContext): void {
+  rejectWaiter({ from, message }: Waiter, error: KeyError, ctx: ActorContext): void {
     this.refuse(from, message, null, error, ctx);
   }
 
@@ -244,7 +244,7 @@ export class TxnService implements TxnServer, WaiterHost {
     this.finish(id, error, ctx);
   }
 
-  private finish(id: number, error: RegionError | null, ctx: ActorContext, kept: Kept = 'log'): void {
+  private finish(id: number, error: RegionError | null, ctx: ActorContext, kept: LockStorage = 'log'): void {
     const task = this.tasks.get(id);
     if (task === undefined) return;
     this.tasks.delete(id);
@@ -270,7 +270,7 @@ export class TxnService implements TxnServer, WaiterHost {
   private answer(
     { from, message, waitsUntilUs, term }: Task,
     result: Result,
-    kept: Kept,
+    kept: LockStorage,
     ctx: ActorContext,
   ): void {
     const { s } = this;
@@ -322,7 +322,7 @@ export class TxnService implements TxnServer, WaiterHost {
 }
 
 /** The place where a pessimistic lock is stored. */
-type Kept = 'memory' | 'log';
+type LockStorage = 'memory' | 'log';
 
 /** Returns the user keys whose locks a command removes. */
 function releasedBy({ modifies }: Result): readonly string[] {

@@ -26,7 +26,7 @@ export interface WaiterTimer {
 /** The lock waiters' interface to the transaction scheduler. */
 export interface WaiterHost {
   runAgain(waiter: Waiter, ctx: ActorContext): void;
-  turnAway(waiter: Waiter, error: KeyError, ctx: ActorContext): void;
+  rejectWaiter(waiter: Waiter, error: KeyError, ctx: ActorContext): void;
 }
 
 /**
@@ -86,14 +86,14 @@ export class Waiters {
   /** Wakes the waiters for user keys whose locks were released and not handed over. */
   onReleased(keys: ReadonlySet<string>, ctx: ActorContext): void {
     const taken = new Set<string>();
-    const promised = new Set<string>();
+    const reservedForFair = new Set<string>();
     for (const [id, { lock, message }] of this.queuedAt(keys)) {
-      if (promised.has(lock.key)) continue;
+      if (reservedForFair.has(lock.key)) continue;
       const timer: WaiterTimer = { kind: 'txn.wake', waiter: id };
       if (taken.has(lock.key)) ctx.setTimer(WAKE_UP_DELAY_US, timer);
       else this.onTimer(timer, ctx);
       taken.add(lock.key);
-      if (message.isFair) promised.add(lock.key);
+      if (message.isFair) reservedForFair.add(lock.key);
     }
   }
 
@@ -123,7 +123,7 @@ export class Waiters {
     if (waiter === undefined) return;
     this.waiting.delete(id);
     if (kind === 'txn.wait-over') {
-      this.host.turnAway(waiter, { type: 'KeyIsLocked', lock: waiter.lock }, ctx);
+      this.host.rejectWaiter(waiter, { type: 'KeyIsLocked', lock: waiter.lock }, ctx);
       return;
     }
     this.report('kv.detect-clean-up', waiter, ctx);
@@ -143,7 +143,7 @@ export class Waiters {
     for (const [id, waiter] of this.waiting) {
       if (waiter.message.startTs !== waiterTs || waiter.lock.startTs !== holderTs) continue;
       this.waiting.delete(id);
-      this.host.turnAway(waiter, { type: 'Deadlock', key: waiter.lock.key, cycle }, ctx);
+      this.host.rejectWaiter(waiter, { type: 'Deadlock', key: waiter.lock.key, cycle }, ctx);
     }
   }
 

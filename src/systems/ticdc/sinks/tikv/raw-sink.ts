@@ -222,7 +222,7 @@ class RawHost extends SinkHost {
     this.sink.onGaveUp(error, ctx);
   }
 
-  onScattered(call: Call, range: KeyRange, ctx: ActorContext): void {
+  onSpansRegions(call: Call, range: KeyRange, ctx: ActorContext): void {
     const inside: CdcRow[] = [];
     const others: CdcRow[] = [];
     for (const row of this.rowsOf(call))

@@ -63,12 +63,12 @@ export abstract class SinkHost implements ClientHost {
     return requestNumber(this.context);
   }
 
-  onceOnly(): boolean {
+  isNonIdempotent(): boolean {
     return false;
   }
 
   /** True if writes must wait because the capture's lease may have expired (R-FENCE in `leaseWait` mode). */
-  holdsBack(): boolean {
+  shouldDelay(): boolean {
     const { leaseDoubtful, env } = this.context;
     return leaseDoubtful === true && this.fenced && env.config.ticdc.fence === 'leaseWait';
   }
@@ -86,7 +86,7 @@ export abstract class SinkHost implements ClientHost {
   abstract callerOf(index: number): Caller;
   abstract onAnswered(call: Call, answer: Answer, ctx: ActorContext): void;
   abstract onGaveUp(call: Call, error: ClientFailure, ctx: ActorContext): void;
-  abstract onScattered(call: Call, range: KeyRange, ctx: ActorContext): void;
+  abstract onSpansRegions(call: Call, range: KeyRange, ctx: ActorContext): void;
   abstract onTs(caller: number, ts: Ts, ctx: ActorContext): void;
   abstract onNoTs(caller: number, ctx: ActorContext): void;
 }

@@ -5,7 +5,7 @@ import type { Ts } from '../../../../model/ts.ts';
 import type { ActorContext, Message } from '../../../../sim/actor.ts';
 import type { CdcRow } from '../../../tikv/msg.ts';
 import type { ClientTimer, TikvClient } from '../../../tikv-client/client.ts';
-import type { Ending, TxnPlan, TxnWrite } from '../../../tikv-client/txn/host.ts';
+import type { TxnOutcome, TxnPlan, TxnWrite } from '../../../tikv-client/txn/host.ts';
 import { transaction } from '../../../tikv-client/txn/transaction.ts';
 import type { CaptureContext } from '../../capture-context.ts';
 import type { SpanScope, SpanSink } from '../span-sink.ts';
@@ -126,7 +126,7 @@ export class TxnSink implements SpanSink, TxnWriter {
   /**
    * Handles the end of a transaction. One that was not acknowledged is retried. Its outcome may be unknown, so it may take effect twice.
    */
-  onEnded(how: Ending, host: TxnWriterHost, context: CaptureContext): void {
+  onEnded(how: TxnOutcome, host: TxnWriterHost, context: CaptureContext): void {
     if (how !== 'acked' && this.closed) return;
     this.tikv.forget(this.batch);
     if (how !== 'acked') {

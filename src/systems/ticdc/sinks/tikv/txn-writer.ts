@@ -4,7 +4,7 @@ import type { ClientFailure } from '../../../../model/words/clients.ts';
 import type { ActorContext } from '../../../../sim/actor.ts';
 import type { Answer, Call, CallSpec } from '../../../tikv-client/call.ts';
 import type { TikvClient } from '../../../tikv-client/client.ts';
-import type { Ending, TxnCaller, TxnHost, TxnPlan, TxnWrite } from '../../../tikv-client/txn/host.ts';
+import type { TxnOutcome, TxnCaller, TxnHost, TxnPlan, TxnWrite } from '../../../tikv-client/txn/host.ts';
 import { transaction } from '../../../tikv-client/txn/transaction.ts';
 import type { CaptureContext } from '../../capture-context.ts';
 import type { SpanScope } from '../span-sink.ts';
@@ -18,7 +18,7 @@ export interface TxnWriter {
   readonly plan: TxnPlan;
   /** Returns the transaction's writes, given the values that its plan has read. */
   writes(values: readonly (string | null)[]): readonly TxnWrite[];
-  onEnded(how: Ending, host: TxnWriterHost, context: CaptureContext): void;
+  onEnded(how: TxnOutcome, host: TxnWriterHost, context: CaptureContext): void;
 }
 
 export interface SleptTimer {
@@ -78,7 +78,7 @@ export class TxnWriterHost extends SinkHost implements TxnHost {
   /** A sink traces only the rows that it wrote, not the steps of its transactions. */
   trace(): void {}
 
-  end(_batch: TxnCaller, how: Ending): void {
+  end(_batch: TxnCaller, how: TxnOutcome): void {
     this.writer.onEnded(how, this, this.context);
   }
 
@@ -90,8 +90,8 @@ export class TxnWriterHost extends SinkHost implements TxnHost {
     transaction.onGaveUp(this.writer.batch, call, error, this, ctx);
   }
 
-  onScattered(call: Call, range: KeyRange, ctx: ActorContext): void {
-    transaction.onScattered(this.writer.batch, call, range, this, ctx);
+  onSpansRegions(call: Call, range: KeyRange, ctx: ActorContext): void {
+    transaction.onSpansRegions(this.writer.batch, call, range, this, ctx);
   }
 
   onTs(_caller: number, ts: Ts, ctx: ActorContext): void {
