@@ -37,7 +37,7 @@ const SLOW_MERGE = [
   ),
   'Every write was acknowledged and could be read upstream. The changefeed stayed `normal`, its checkpoint passed the lost keys, and later keys arrived. ' +
     'Store 1 went on publishing a resolved ts for the absorbed Region. `src/engine/incidents/slow-merge.test.ts` plays the four cases.',
-  'Transactions are lost too. With the rows of a table, and a subscriber in place of the changefeed, a stall of 16 s left all 12 transactions out of the stream, and one of 6 s both of two. ' +
+  'Transactions are lost too. With the rows of a table, and a subscriber in place of the changefeed, a stall of 16 s left all 12 transactions out of the stream, and a stall of 6 s left out 2 of 2. ' +
     'The controls lost none. All this was predicted, and held in three passes. TiCDC was not run.',
   'It is not known how often such a stall happens by itself, whether TiCDC or a later TiKV loses rows, or whether R-RTS-HONOUR-DISCARD would fix the real one. ' +
     'One search found no report of this bug, and this project has filed none.',
