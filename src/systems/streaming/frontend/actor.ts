@@ -108,8 +108,8 @@ export class FrontendActor extends StreamServer implements Actor {
   }
 
   /**
-   * Returns the views whose commits the current statement waits for. FLUSH waits only for the session's database (risingwave:
-   * src/frontend/src/handler/flush.rs), and a monotone query for the views that it reads.
+   * Returns the views whose commits the current statement waits for. FLUSH waits only for the session's database
+   * (risingwave: src/frontend/src/handler/flush.rs), and a monotone query for the views that it reads.
    */
   awaitedViews(): ViewName[] {
     const { running, version, session } = this;
