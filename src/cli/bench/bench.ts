@@ -97,7 +97,7 @@ const ABOUT: Readonly<Record<string, HelpText>> = {
   [SEEK]: 'What going back in time costs (takes minutes).',
   [INSPECT]: 'How long it takes to read and simulate a large imported cluster.',
   [PLANS]: 'How well the figures of `inspect --plan` agree with their rehearsals.',
-  blame: 'How often a comparison of two runs blames a harmless action, or misses a costly one.',
+  blame: 'How often a comparison of two runs blames a cost-free action, or misses a costly one.',
   [HUNT]: 'Which rules a hunt finds, and how soon (takes an hour).',
 };
 const BENCH_NAMES = Object.keys(ABOUT);

@@ -35,7 +35,7 @@ const BLAME_CASES: readonly BlameCase[] = [
   ...LONG_WINDOW_TEST_ACTIONS.flatMap(([seconds, cases]) => listOf(cases, seconds)),
 ];
 
-/** `bench blame`: how often the comparison of two runs blames a harmless action, and how often it misses a costly one. */
+/** `bench blame`: how often the comparison of two runs blames a cost-free action, and how often it misses a costly one. */
 export async function benchBlameAccuracy(json: boolean, io: Io): Promise<Result<number>> {
   const counter = new ProgressCounter(io, io.errIsTerminal, BLAME_CASES.length, 'cases');
   const cases: Judged[] = [];
