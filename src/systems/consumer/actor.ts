@@ -76,7 +76,7 @@ export class ConsumerActor implements Actor {
     const answer = message as FetchResponse;
     if (answer.kind !== 'mq.fetch-response' || answer.id !== this.pendingFetch.id) return;
     this.pendingFetch = { id: answer.id, polls: 0 };
-    // Kafka guarantees no order among the partitions of one response. Reading partition 0 first would hide that for schema changes.
+    // Kafka guarantees no order among partitions. Partition 0 carries the schema changes, and is read last so that rows can precede their DDL.
     for (const [partition, records] of [...answer.partitions.entries()].toReversed())
       for (const record of records) this.read(record, partition);
     this.offsets = answer.partitions.map(

@@ -46,7 +46,7 @@ export interface RegionHeartbeat extends Message {
   readonly approximateKeys: number;
   /** The keys written since the previous heartbeat. */
   readonly keysWritten: number;
-  /** The keys read since the previous heartbeat. */
+  /** The read requests served since the previous heartbeat. A read of several keys counts as one. */
   readonly keysRead: number;
   /** The time since the previous heartbeat. */
   readonly intervalUs: number;

@@ -16,7 +16,7 @@ import type { ThreadStep, WorkloadBase, WorkloadContext } from '../workload.ts';
 /** The journal workload. It inserts, updates and deletes rows, using a schema that it reloads periodically, as a TiDB server does. */
 export interface JournalSpec extends WorkloadBase {
   readonly kind: 'journal';
-  /** The filter rules that select the tables. The default is all tables except the accounts. */
+  /** The filter rules that select the tables, by default all. The accounts table is always left out. */
   readonly tables?: readonly string[];
   readonly rows: number;
   readonly deletePercent: number;

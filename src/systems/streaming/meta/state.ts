@@ -17,7 +17,7 @@ export interface InFlightBarrier {
   readonly barrier: number;
   /** The time at which the epoch ended. */
   readonly atUs: number;
-  /** The time at which the barrier was injected into this view. */
+  /** The time at which the meta node injected the barrier for this materialized view. */
   readonly injectedUs: number;
   readonly cursors: readonly Epoch[];
   /** The stage of the unary barrier calls. With a barrier stream, it is `collecting` from the start. */

@@ -55,8 +55,8 @@ export function unsubscribe(
 }
 
 /**
- * Removes the matching subscriptions, and stops observing the Region if none remain. Without R-KEEP-OBSERVING, removing a subscription
- * before its scan has ended also stops the observation for the others (tikv#12262).
+ * Removes the matching subscriptions, and stops observing the Region if none remain. With the rule R-KEEP-OBSERVING off, removing
+ * a subscription before its scan has ended also stops the observation for the others (tikv#12262).
  */
 function drop(c: CdcState, region: RegionId, matching: (downstream: Downstream) => boolean): void {
   const delegate = c.delegates.get(region);

@@ -158,7 +158,7 @@ export class Peer {
   /** By peer, the time of the last heartbeat response that this leader received (monotonic µs). */
   peerHeartbeatsUs: Map<PeerId, number> | null = null;
 
-  // Fields read at every write.
+  // Fields that every write command reads, declared together for memory locality.
   term = 0;
   lead: PeerId = 0;
   vote: PeerId = 0;
@@ -233,7 +233,7 @@ export class Peer {
   leaderMissingUs: number | null = null;
   /** The read index request in flight that renews an idle leader's lease, or null. */
   renewal: { readonly context: string; readonly startedUs: number } | null = null;
-  /** The Region and the edition of the zone table with which this leader last assigned zones in its Raft node. */
+  /** The Region and the version of the zone table with which this leader last assigned zones in its Raft node. */
   zonesSent: { readonly region: Region; readonly edition: number } | null = null;
   /** This peer's own zone table, used if the store does not keep one for all peers. Replaced, never changed in place. */
   zones: ZoneTable | null = null;

@@ -25,7 +25,7 @@ export const R_CKPT_AFTER_FLUSH = 'R-CKPT-AFTER-FLUSH';
 
 const REQUEST_BYTES = 64;
 
-/** The rows that each call of a batch carries, by the call's tag. */
+/** The rows of each TiKV request in a batch, indexed by the request's `spec.tag`. */
 type Parts = readonly (readonly CdcRow[])[];
 
 /**
