@@ -16,8 +16,8 @@ const REFUSED = 'a request beyond it is refused, as by the real API';
 
 /** By file under `src/systems/`, and name. @type {Readonly<Record<string, string>>} */
 export const EXCEPTIONS = {
-  'client/operations/batch.ts TOLD_MAX': SHOWN,
-  'client/operations/scan.ts TOLD_MAX': SHOWN,
+  'client/operations/batch.ts ROWS_SHOWN_MAX': SHOWN,
+  'client/operations/scan.ts ROWS_SHOWN_MAX': SHOWN,
   'client/operations/scan.ts SCAN_LIMIT_MAX': REFUSED,
   'client/reader/recent.ts ENDED_KEPT': 'only the page sees these reads',
   'client/workloads/bank.ts AMOUNT_MAX': LOAD,

@@ -21,8 +21,8 @@ export const BUGS = [
     id: 2,
     words: 'a proposal is matched by index, not by term',
     file: 'src/systems/tikv/raftstore/apply.ts',
-    right: 'const mine = proposal.term === entry.term && proposal.index',
-    wrong: 'const mine = proposal.index',
+    right: 'const isOwnEntry = proposal.term === entry.term && proposal.index',
+    wrong: 'const isOwnEntry = proposal.index',
   },
   {
     id: 3,
@@ -42,14 +42,14 @@ export const BUGS = [
     id: 6,
     words: 'a commit that comes before its prewrite is dropped',
     file: 'src/systems/ticdc/matcher.ts',
-    right: 'if (!initialized) this.early.push(row);',
+    right: 'if (!initialized) this.earlyRows.push(row);',
     wrong: '',
   },
   {
     id: 8,
     words: 'the SQL sink ignores a conflict with two connections',
     file: 'src/systems/ticdc/sinks/sql/dispatch.ts',
-    right: 'if (only !== null && only !== lane) return null;',
+    right: 'if (onlyLane !== null && onlyLane !== lane) return null;',
     wrong: '',
   },
   {
@@ -70,7 +70,7 @@ export const BUGS = [
     id: 11,
     words: 'a redo flush claims what was reached at its end',
     file: 'src/systems/ticdc/redo/writer.ts',
-    right: 'of this.covers ?? [])',
+    right: 'of this.flushingTs ?? [])',
     wrong: 'of this.reachedTs)',
   },
   {
@@ -98,8 +98,8 @@ export const BUGS = [
     id: 15,
     words: 'garbage collection takes a rollback record for the newest version',
     file: 'src/systems/tikv/gc.ts',
-    right: "if (record.type === 'put' || record.type === 'delete') found = true;",
-    wrong: 'found = true;',
+    right: "if (record.type === 'put' || record.type === 'delete') hasSeenNewest = true;",
+    wrong: 'hasSeenNewest = true;',
   },
   {
     id: 16,

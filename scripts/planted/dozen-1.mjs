@@ -76,8 +76,9 @@ export const DOZEN_1 = [
     id: 104,
     words: 'a repeated prewrite answers with the min commit ts of the request, not of its lock',
     file: 'src/systems/tikv/txn/percolator.ts',
-    right: "own.type !== 'pessimistic') return { lock: own };",
-    wrong: "own.type !== 'pessimistic') return { lock: { ...own, minCommitTs: message.minCommitTs } };",
+    right: "ownLock.type !== 'pessimistic') return { lock: ownLock };",
+    wrong:
+      "ownLock.type !== 'pessimistic') return { lock: { ...ownLock, minCommitTs: message.minCommitTs } };",
     source: 'tikv/tikv#8657',
     witness: [
       'run',
@@ -92,8 +93,8 @@ export const DOZEN_1 = [
     id: 105,
     words: 'an expired asynchronous commit is rolled back without a look at its secondaries',
     file: 'src/systems/tikv-client/txn/lock-resolution.ts',
-    right: 'if (secondaries.length === 0) return decide(asked);',
-    wrong: 'return decide(asked);',
+    right: 'if (secondaries.length === 0) return decide(nextResolution);',
+    wrong: 'return decide(nextResolution);',
     source: 'pingcap/tidb#19860',
     witness: [
       'run',

@@ -28,8 +28,8 @@ export const DOZEN_2 = [
     id: 202,
     words: 'entries that a snapshot has overtaken are applied on top of it',
     file: 'src/systems/tikv/raftstore/apply.ts',
-    right: 'const next = known === -1 ? work.entries.length : known;',
-    wrong: 'const next = Math.max(known, 0);',
+    right: 'const next = firstNewOffset === -1 ? work.entries.length : firstNewOffset;',
+    wrong: 'const next = Math.max(firstNewOffset, 0);',
     source: 'tikv/tikv@60ee5bd532',
     witness: [
       'run',
@@ -169,8 +169,8 @@ export const DOZEN_2 = [
     id: 208,
     words: 'a new SQL sink inserts rows that its predecessor may have written',
     file: 'src/systems/ticdc/sinks/sql/index.ts',
-    right: 'this.marked = startTs;',
-    wrong: 'this.marked = startTs;\n    this.replicatingTs = startTs;',
+    right: 'this.markedTs = startTs;',
+    wrong: 'this.markedTs = startTs;\n    this.replicatingTs = startTs;',
     source: 'pingcap/ticdc#1326',
     witness: [
       'run',

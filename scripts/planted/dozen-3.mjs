@@ -96,7 +96,7 @@ export const DOZEN_3 = [
     id: 304,
     words: 'a reader is told that it has pushed a lock, but the lock is not written',
     file: 'src/systems/tikv/txn/percolator.ts',
-    right: "this.put('lock', key, encodeLock(later));",
+    right: "this.put('lock', key, encodeLock(pushedLock));",
     wrong: '',
     source: 'tikv/tikv#9319',
     witness: [

@@ -44,10 +44,12 @@ export async function restartAfterCrash(
     scenario: state.history.present.document,
     clicks: clicksOf(state.history.present),
   };
-  const own = opener.isAddressLoaded ? work : null;
+  const workToKeep = opener.isAddressLoaded ? work : null;
   // A browser does not retry a module whose fetch has failed, so the page must be reloaded.
   if (crash?.kind === 'unfetched' || !(await engine.restart()).ok) {
-    reloadWithRun(own && { ...own, at: Math.floor(cursor), ...nonDefaultDisplayChoices(state) });
+    reloadWithRun(
+      workToKeep && { ...workToKeep, at: Math.floor(cursor), ...nonDefaultDisplayChoices(state) },
+    );
     return;
   }
   const { scenario, clicks } = work ?? { scenario: defaultRunToOpen().scenario, clicks: [] };
@@ -59,8 +61,8 @@ export async function restartAfterCrash(
   else
     await address.open((visit) =>
       opener.openAddress(
-        own && visit,
-        own && { ...run, viewpoint: { ...viewpoint, selection, ...nonDefaultDisplayChoices(state) } },
+        workToKeep && visit,
+        workToKeep && { ...run, viewpoint: { ...viewpoint, selection, ...nonDefaultDisplayChoices(state) } },
       ),
     );
 }

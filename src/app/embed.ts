@@ -114,10 +114,10 @@ function readCall({ raftide, id, call, with: parameters = [] }: Message): Result
   if (raftide !== 1) return fail(`raftide: expected 1, got ${formatArgument(raftide)}`);
   if (typeof id !== 'number' && typeof id !== 'string')
     return fail(`id: expected a number or a text, got ${formatArgument(id)}`);
-  const name = CALLS.find((known) => known === call);
+  const name = CALLS.find((callName) => callName === call);
   if (name === undefined) {
-    const what = typeof call === 'string' ? `unknown call ${formatArgument(call)}` : 'call';
-    return fail(`${what}: expected one of ${CALLS.join(', ')}`);
+    const errorSubject = typeof call === 'string' ? `unknown call ${formatArgument(call)}` : 'call';
+    return fail(`${errorSubject}: expected one of ${CALLS.join(', ')}`);
   }
   if (!Array.isArray(parameters))
     return fail(`with: expected a list of arguments, got ${formatArgument(parameters)}`);

@@ -90,8 +90,8 @@ export class Visits {
 
   /** Writes the visits to the tab's storage for the next page load. The newest goes first, since the storage may not have room for all. */
   save(): void {
-    for (const [slot, kept] of this.visits.entries())
-      tabStorage.set(SLOTS[slot] ?? '', JSON.stringify({ ...kept, release: RELEASE_NAME }));
+    for (const [slot, savedVisit] of this.visits.entries())
+      tabStorage.set(SLOTS[slot] ?? '', JSON.stringify({ ...savedVisit, release: RELEASE_NAME }));
   }
 }
 

@@ -3,7 +3,7 @@ import { ByteWriter } from './bytes.ts';
 /** Writes a stream of bits into bytes, least significant bit first. */
 export class BitWriter {
   private readonly out = new ByteWriter();
-  private held = 0;
+  private bitBuffer = 0;
   private count = 0;
 
   /** Writes `value` as `count` bits, at most 30. `value` must fit in that many bits. */
@@ -13,11 +13,11 @@ export class BitWriter {
       this.write(value >>> 16, count - 16);
       return;
     }
-    this.held |= value << this.count;
+    this.bitBuffer |= value << this.count;
     this.count += count;
     while (this.count >= 8) {
-      this.out.byte(this.held & 0xff);
-      this.held >>>= 8;
+      this.out.byte(this.bitBuffer & 0xff);
+      this.bitBuffer >>>= 8;
       this.count -= 8;
     }
   }
@@ -33,7 +33,7 @@ export class BitWriter {
 /** Reads what a {@link BitWriter} wrote. */
 export class BitReader {
   private offset = 0;
-  private held = 0;
+  private bitBuffer = 0;
   private count = 0;
 
   constructor(private readonly bytes: Uint8Array) {}
@@ -41,15 +41,15 @@ export class BitReader {
   /** Returns the next 16 bits without consuming them. */
   peek(): number {
     while (this.count < 16) {
-      this.held |= (this.bytes[this.offset++] as number) << this.count;
+      this.bitBuffer |= (this.bytes[this.offset++] as number) << this.count;
       this.count += 8;
     }
-    return this.held & 0xffff;
+    return this.bitBuffer & 0xffff;
   }
 
   /** Consumes `count` of the 16 bits that `peek` returned. */
   skip(count: number): void {
-    this.held >>>= count;
+    this.bitBuffer >>>= count;
     this.count -= count;
   }
 

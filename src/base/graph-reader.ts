@@ -90,7 +90,7 @@ export class GraphReader {
     const places: number[] = [];
     const ids: number[] = [];
     let place = 0;
-    for (let left = from.varint(); left > 0; left--) {
+    for (let remaining = from.varint(); remaining > 0; remaining--) {
       place += from.varint();
       places.push(place);
       ids.push(from.varint());
@@ -188,20 +188,22 @@ export class GraphReader {
 
   private fieldsOf(shape: ObjectShape, previous: unknown): object {
     const id = this.begin();
-    const former = this.reuse?.fields(previous, shape) ?? null;
-    if (former === null) return this.newFields(shape, previous, id);
+    const reusableFields = this.reuse?.fields(previous, shape) ?? null;
+    if (reusableFields === null) return this.newFields(shape, previous, id);
     if (shape.isFixed)
-      return id === ALONE ? this.sameFields(former, shape) : this.newFields(shape, former, id);
-    if (id !== ALONE) this.shared.set(id, former);
+      return id === ALONE
+        ? this.sameFields(reusableFields, shape)
+        : this.newFields(shape, reusableFields, id);
+    if (id !== ALONE) this.shared.set(id, reusableFields);
     const { columns } = shape;
     let i = 0;
-    for (const key in former) {
+    for (const key in reusableFields) {
       this.goTo(columns[i++] as SerialisedColumn);
-      const before = former[key];
+      const before = reusableFields[key];
       const value = this.value(before);
-      if (value !== before) former[key] = value;
+      if (value !== before) reusableFields[key] = value;
     }
-    return former;
+    return reusableFields;
   }
 
   /**
@@ -264,20 +266,20 @@ export class GraphReader {
 
   private array(length: number, previous: unknown): unknown[] {
     const id = this.begin();
-    const former = this.reuse?.list(previous) ?? null;
-    let list: unknown[] | null = former?.length === length && id === ALONE ? null : [];
+    const reusableList = this.reuse?.list(previous) ?? null;
+    let list: unknown[] | null = reusableList?.length === length && id === ALONE ? null : [];
     if (id !== ALONE && list !== null) this.shared.set(id, list);
     this.lastRecord = 0;
     const { column } = this;
     this.goTo(column.items);
     for (let i = 0; i < length; i++) {
-      const before = former?.[i];
+      const before = reusableList?.[i];
       const value = this.value(before);
-      if (list === null && value !== before) list = (former ?? []).slice(0, i);
+      if (list === null && value !== before) list = (reusableList ?? []).slice(0, i);
       list?.push(value);
     }
     this.goTo(column);
-    return list ?? (former as unknown[]);
+    return list ?? (reusableList as unknown[]);
   }
 
   private recordList(length: number, previous: unknown): RecordList<object> {
@@ -304,12 +306,12 @@ export class GraphReader {
 
   private map(length: number, previous: unknown): Map<unknown, unknown> {
     const id = this.begin();
-    const former = this.reuse?.map(previous) ?? null;
+    const reusableMap = this.reuse?.map(previous) ?? null;
     const { column } = this;
     const map =
-      former?.size === length && id === ALONE
-        ? this.sameMap(former, column)
-        : this.entries(new Map(), length, former, column, id);
+      reusableMap?.size === length && id === ALONE
+        ? this.sameMap(reusableMap, column)
+        : this.entries(new Map(), length, reusableMap, column, id);
     this.goTo(column);
     return map;
   }
@@ -352,14 +354,14 @@ export class GraphReader {
 
   private set(length: number, previous: unknown): Set<unknown> {
     const id = this.begin();
-    const former = id === ALONE ? (this.reuse?.set(previous) ?? null) : null;
+    const reusableSet = id === ALONE ? (this.reuse?.set(previous) ?? null) : null;
     const set = new Set<unknown>();
     if (id !== ALONE) this.shared.set(id, set);
     const { column } = this;
     this.goTo(column.items);
     for (let i = 0; i < length; i++) set.add(this.value(undefined));
     this.goTo(column);
-    return former !== null && sameInOrder(former, set) ? former : set;
+    return reusableSet !== null && sameInOrder(reusableSet, set) ? reusableSet : set;
   }
 
   private integers(length: number, previous: unknown): object {

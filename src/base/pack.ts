@@ -104,9 +104,9 @@ export class DeltaPacker {
 }
 
 function writerOf(code: DeltaPrefixCodes, out: BitWriter): Visitor {
-  const write = (by: PrefixCode, value: number, others = 0): void => {
+  const write = (prefixCode: PrefixCode, value: number, others = 0): void => {
     const bits = extraBitCount(value);
-    by.write(others + symbolOfInteger(value), out);
+    prefixCode.write(others + symbolOfInteger(value), out);
     if (bits > 0) out.write(value & ((1 << bits) - 1), bits);
   };
   return {
@@ -116,8 +116,8 @@ function writerOf(code: DeltaPrefixCodes, out: BitWriter): Visitor {
     length: (section, value) => write(code.of(section).length, value),
     distance: (others, value) => write(code.distance, value, others),
     byte: (section, byte, step) => {
-      const by = code.of(section);
-      by.byte.write(by.hasSteps ? step : byte, out);
+      const sectionCodes = code.of(section);
+      sectionCodes.byte.write(sectionCodes.hasSteps ? step : byte, out);
     },
   };
 }
@@ -137,10 +137,10 @@ function counterOf(statistics: SymbolStatistics): Visitor {
       countSymbol(statistics.of(section).length, symbolOfInteger(value));
     },
     byte: (section, byte, step) => {
-      const own = statistics.of(section);
+      const sectionCounts = statistics.of(section);
       countSymbol(all.bytes, byte);
-      countSymbol(own.bytes, byte);
-      countSymbol(own.steps, step);
+      countSymbol(sectionCounts.bytes, byte);
+      countSymbol(sectionCounts.steps, step);
     },
   };
 }
@@ -157,8 +157,8 @@ export function unpackDelta(
   const from = new BitReader(bytes);
   const start = base.bytes.length;
   const all = room.begin(base.bytes, from.read(30));
-  const ends = readEnds(from, code, base);
-  const places = new Places(base, ends, code);
+  const sectionEnds = readEnds(from, code, base);
+  const places = new Places(base, sectionEnds, code);
   const recents = new RecentDistances();
   let offset = start;
   for (;;) {
@@ -171,7 +171,7 @@ export function unpackDelta(
       all[offset] = places.code.hasSteps ? symbol + places.byteAtHome(all, offset) : symbol;
       offset++;
     }
-    if (offset === all.length) return { bytes: all.subarray(start), ends };
+    if (offset === all.length) return { bytes: all.subarray(start), ends: sectionEnds };
     places.goTo(offset - start);
     const length = readIntegerOfSymbol(places.code.length.read(from), from);
     const distance = readDistance(from, code, places.home, recents);
@@ -211,12 +211,12 @@ class Places {
 
   constructor(
     private readonly base: SectionedBytes,
-    private readonly ends: readonly number[],
+    private readonly sectionEnds: readonly number[],
     private readonly codes: DeltaPrefixCodes,
   ) {
     this.code = codes.of(0);
     this.start = base.bytes.length;
-    this.end = ends[0] ?? 0;
+    this.end = sectionEnds[0] ?? 0;
     this.home = this.start;
   }
 
@@ -227,11 +227,11 @@ class Places {
 
   /** Returns the cost in bits of a range as literal bytes, in the current section's code even if the range extends past that section. */
   bitsOf(all: Uint8Array, from: number, to: number): number {
-    const { byte: by, hasSteps } = this.code;
+    const { byte: byteCode, hasSteps } = this.code;
     let bits = 0;
     for (let offset = from; offset < to; offset++) {
       const byte = all[offset] as number;
-      bits += by.bitsOf(hasSteps ? (byte - this.byteAtHome(all, offset)) & 0xff : byte);
+      bits += byteCode.bitsOf(hasSteps ? (byte - this.byteAtHome(all, offset)) & 0xff : byte);
     }
     return bits;
   }
@@ -239,11 +239,12 @@ class Places {
   /** Moves the cursor forward to offset `at` of the bytes being compressed. */
   goTo(offset: number): void {
     if (offset < this.end) return;
-    const { ends, base } = this;
-    while (offset >= (ends[this.section] as number) && this.section < ends.length - 1) this.section++;
-    this.end = ends[this.section] as number;
+    const { sectionEnds, base } = this;
+    while (offset >= (sectionEnds[this.section] as number) && this.section < sectionEnds.length - 1)
+      this.section++;
+    this.end = sectionEnds[this.section] as number;
     this.code = this.codes.of(this.section);
-    const begin = this.section === 0 ? 0 : (ends[this.section - 1] as number);
+    const begin = this.section === 0 ? 0 : (sectionEnds[this.section - 1] as number);
     this.home = this.start + begin - sectionStart(base, this.section);
   }
 }
@@ -318,33 +319,37 @@ function visit(
 function visitEnds(target: SectionedBytes, base: SectionedBytes, visitor: Visitor): void {
   const { ends } = target;
   visitor.size(ends.length);
-  let same = 0;
+  let sameSizeCount = 0;
   for (let section = 0; section < ends.length; section++) {
-    const more = sizeOf(target, section) - sizeOf(base, section);
-    if (more === 0) {
-      same++;
+    const sizeDelta = sizeOf(target, section) - sizeOf(base, section);
+    if (sizeDelta === 0) {
+      sameSizeCount++;
     } else {
-      visitor.sameSize(same);
-      visitor.size(zigzagEncode(more));
-      same = 0;
+      visitor.sameSize(sameSizeCount);
+      visitor.size(zigzagEncode(sizeDelta));
+      sameSizeCount = 0;
     }
   }
-  visitor.sameSize(same);
+  visitor.sameSize(sameSizeCount);
 }
 
 function readEnds(from: BitReader, code: DeltaPrefixCodes, base: SectionedBytes): number[] {
   const sections = readIntegerOfSymbol(code.size.read(from), from);
-  const ends: number[] = [];
+  const sectionEnds: number[] = [];
   let end = 0;
   for (;;) {
-    for (let same = readIntegerOfSymbol(code.sameSize.read(from), from); same > 0; same--) {
-      end += sizeOf(base, ends.length);
-      ends.push(end);
+    for (
+      let sameSizeCount = readIntegerOfSymbol(code.sameSize.read(from), from);
+      sameSizeCount > 0;
+      sameSizeCount--
+    ) {
+      end += sizeOf(base, sectionEnds.length);
+      sectionEnds.push(end);
     }
-    if (ends.length >= sections) return ends;
-    const more = zigzagDecode(readIntegerOfSymbol(code.size.read(from), from));
-    end += sizeOf(base, ends.length) + more;
-    ends.push(end);
+    if (sectionEnds.length >= sections) return sectionEnds;
+    const sizeDelta = zigzagDecode(readIntegerOfSymbol(code.size.read(from), from));
+    end += sizeOf(base, sectionEnds.length) + sizeDelta;
+    sectionEnds.push(end);
   }
 }
 

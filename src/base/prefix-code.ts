@@ -72,10 +72,10 @@ export class PrefixCode {
 
   read(from: BitReader): number {
     const next = from.peek();
-    const found = this.table[next & (this.table.length - 1)] as number;
-    let symbol = found >> LENGTH_BITS;
-    if (found === 0) symbol = this.readLonger(next, from);
-    else from.skip(found & ((1 << LENGTH_BITS) - 1));
+    const tableEntry = this.table[next & (this.table.length - 1)] as number;
+    let symbol = tableEntry >> LENGTH_BITS;
+    if (tableEntry === 0) symbol = this.readLonger(next, from);
+    else from.skip(tableEntry & ((1 << LENGTH_BITS) - 1));
     return symbol === this.never ? from.read(this.plainBits) : symbol;
   }
 
@@ -133,7 +133,7 @@ function treeDepths(weights: Uint32Array): Uint8Array {
     parents[node] = nodes.length;
     return nodes[node] as number;
   };
-  for (let joined = 1; joined < leaves.length; joined++) nodes.push(lightest() + lightest());
+  for (let mergeCount = 1; mergeCount < leaves.length; mergeCount++) nodes.push(lightest() + lightest());
   const below = new Uint8Array(nodes.length);
   for (let node = nodes.length - 2; node >= 0; node--)
     below[node] = (below[parents[node] as number] as number) + 1;

@@ -81,7 +81,8 @@ export class Rng {
    * count of draws.
    */
   reroll(salt: number): void {
-    for (let left = this.fork(`reroll/${salt}`).between(1, REROLL_DRAWS_MAX); left > 0; left--) this.next();
+    for (let drawsLeft = this.fork(`reroll/${salt}`).between(1, REROLL_DRAWS_MAX); drawsLeft > 0; drawsLeft--)
+      this.next();
   }
 
   /** Saves the stream's state as {@link RNG_STATE_WORDS} words, starting at `offset`. */

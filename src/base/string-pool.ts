@@ -21,7 +21,7 @@ export class StringPage {
   private open: string[] | null = [];
   private bytes: Uint8Array = NOTHING;
   /** The offset of each string in the compressed bytes. */
-  private starts: Uint16Array | Uint32Array = new Uint16Array(0);
+  private startOffsets: Uint16Array | Uint32Array = new Uint16Array(0);
 
   get strings(): readonly string[] {
     return this.open ?? [];
@@ -34,18 +34,18 @@ export class StringPage {
 
   at(place: number): string {
     if (this.open !== null) return this.open[place] as string;
-    return readText(new ByteReader(this.bytes, this.starts[place]));
+    return readText(new ByteReader(this.bytes, this.startOffsets[place]));
   }
 
   pack(): void {
     const out = new ByteWriter();
-    const starts = this.strings.map((text) => {
+    const startOffsets = this.strings.map((text) => {
       const start = out.length;
       writeText(text, out);
       return start;
     });
     this.bytes = out.take();
-    this.starts = out.length > 0xffff ? Uint32Array.from(starts) : Uint16Array.from(starts);
+    this.startOffsets = out.length > 0xffff ? Uint32Array.from(startOffsets) : Uint16Array.from(startOffsets);
     this.open = null;
   }
 }
@@ -65,16 +65,16 @@ interface StringLocation {
 export class StringPool extends SharedAcrossCopies {
   /** The string pool's pages that are not compressed yet, oldest first. */
   private readonly open: StringPage[] = [new StringPage()];
-  private readonly known = new Map<string, StringLocation>();
+  private readonly locations = new Map<string, StringLocation>();
 
   /** Adds a string unless an open page already has it, and returns its page and index. */
   add(text: string): StringLocation {
-    const known = this.known.get(text);
-    if (known !== undefined) return known;
+    const existingLocation = this.locations.get(text);
+    if (existingLocation !== undefined) return existingLocation;
     const page = this.newest();
-    const found = { page, place: page.add(text) };
-    this.known.set(text, found);
-    return found;
+    const location = { page, place: page.add(text) };
+    this.locations.set(text, location);
+    return location;
   }
 
   private newest(): StringPage {
@@ -88,7 +88,7 @@ export class StringPool extends SharedAcrossCopies {
   }
 
   private close(page: StringPage): void {
-    for (const text of page.strings) this.known.delete(text);
+    for (const text of page.strings) this.locations.delete(text);
     page.pack();
   }
 }
@@ -122,16 +122,16 @@ function nextRun(text: string, from: number): { readonly start: number; readonly
 function readText(from: ByteReader): string {
   const head = from.varint();
   const isWide = head % 2 === 1;
-  let left = Math.floor(head / 2);
+  let charsLeft = Math.floor(head / 2);
   let text = '';
-  while (left > 0) {
-    const plain = from.varint();
-    text += readChars(from, plain, isWide);
-    left -= plain;
-    if (left === 0) break;
+  while (charsLeft > 0) {
+    const literalLength = from.varint();
+    text += readChars(from, literalLength, isWide);
+    charsLeft -= literalLength;
+    if (charsLeft === 0) break;
     const run = from.varint();
     text += readChars(from, 1, isWide).repeat(run);
-    left -= run;
+    charsLeft -= run;
   }
   return text;
 }

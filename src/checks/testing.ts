@@ -15,13 +15,13 @@ type Details = Omit<Partial<EventOf<'raw.proposed'>>, 'ts'>;
 export class TraceBuilder {
   readonly records: TraceRecord[] = [];
   private item = 0;
-  private together = false;
+  private isSameItem = false;
   private nextRequest = 1_000_000;
   private readonly nextIndex = new Map<number, number>();
 
   /** Adds a trace record, 1 ms after the previous one unless both belong to the same simulation step. */
   add(event: TraceEvent, by = ''): this {
-    if (!this.together) this.item++;
+    if (!this.isSameItem) this.item++;
     const record = {
       n: this.records.length,
       at: this.item * 1000,
@@ -37,9 +37,9 @@ export class TraceBuilder {
   /** Puts all trace events that `build` adds into one simulation step. */
   atOnce(build: (trace: this) => void): this {
     this.item++;
-    this.together = true;
+    this.isSameItem = true;
     build(this);
-    this.together = false;
+    this.isSameItem = false;
     return this;
   }
 
@@ -445,7 +445,8 @@ export function runCheck(
     const shared = newSharedState();
     const before = spec.create(shared);
     const violations: Violation[] = [];
-    for (const record of records.slice(0, cut)) before.observe(record, (found) => violations.push(found));
+    for (const record of records.slice(0, cut))
+      before.observe(record, (violation) => violations.push(violation));
     const copy = before.clone(shared.clone());
     const fromCopy = fold(copy, records.slice(cut), violations);
     const fromOriginal = fold(before, records.slice(cut), violations);
@@ -467,7 +468,7 @@ function fold(
   earlier: readonly Violation[] = [],
 ): CheckResult {
   const violations = earlier.slice();
-  for (const record of records) check.observe(record, (found) => violations.push(found));
+  for (const record of records) check.observe(record, (violation) => violations.push(violation));
   return {
     violations,
     words: violations.map(({ says }) => formatStatement(says, english)),

@@ -32,9 +32,9 @@ async function dispatch(argv: readonly string[], io: Io, deps: CliDependencies):
   if (name === '--version') return print(io, `${version()}\n`);
   if (name === '--help' || name === '-h') return print(io, helpText());
   if (name === 'help') return help(rest[0], io);
-  const found = commandNamed(name);
-  if (!found.ok) return bad(io, found.error);
-  const command = found.value;
+  const commandResult = commandNamed(name);
+  if (!commandResult.ok) return bad(io, commandResult.error);
+  const command = commandResult.value;
   if (asksForHelp(rest, command.flags)) return print(io, commandHelp(command));
   const args = parseCommand(command, rest);
   if (!args.ok) return bad(io, args.error);
@@ -66,15 +66,15 @@ function bad(io: Io, line: string): number {
 
 /** Reports a bug in Raftide itself, with its stack trace. If the scenario of the first argument has the same bug, adds a link to its run. */
 async function bug(error: unknown, name: string, args: Args, io: Io, deps: CliDependencies): Promise<number> {
-  const what = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  const whose = error instanceof AssertionError ? 'the simulator is wrong here' : 'unexpected failure';
-  io.err(`raftide: ${whose} (${name} ${args.positional.join(' ')}): ${what}\n`);
+  const errorText = error instanceof Error ? (error.stack ?? error.message) : String(error);
+  const failureLabel = error instanceof AssertionError ? 'the simulator is wrong here' : 'unexpected failure';
+  io.err(`raftide: ${failureLabel} (${name} ${args.positional.join(' ')}): ${errorText}\n`);
   const source = args.positional[0] === undefined ? null : await loadScenario(args.positional[0], args, io);
   if (source?.ok !== true) return EXIT_FAILED;
   const { scenario, viewpoint } = source.value;
   const play = () => {
-    const built = deps.createEngine(scenario, { history: false });
-    if (built.ok) built.value.advance(scenario.untilUs);
+    const engineResult = deps.createEngine(scenario, { history: false });
+    if (engineResult.ok) engineResult.value.advance(scenario.untilUs);
   };
   const link = throwsAgain(error, play) ? await writeAddress(runAddress(scenario, viewpoint)) : null;
   if (link?.ok === true) io.err(`reproduce it with: ${DEFAULT_BASE_URL}${link.value}\n`);

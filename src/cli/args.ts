@@ -26,7 +26,7 @@ export interface Args {
 /** Parses `word… --flag value --flag=value`. Everything after `--` is a positional argument. */
 export function readArgs(argv: readonly string[], flags: FlagsByName): Result<Args> {
   const positional: string[] = [];
-  const given = new Map<string, string[]>();
+  const valuesByFlag = new Map<string, string[]>();
   for (let i = 0; i < argv.length; i++) {
     const word = argv[i] ?? '';
     if (word === '--') {
@@ -46,20 +46,20 @@ export function readArgs(argv: readonly string[], flags: FlagsByName): Result<Ar
       );
     if (spec.value === undefined) {
       if (equals >= 0) return fail(`${flag}: takes no value`);
-      given.set(flag, []);
+      valuesByFlag.set(flag, []);
       continue;
     }
     const value = equals < 0 ? argv[++i] : word.slice(equals + 1);
     if (value === undefined) return fail(`${flag}: a value is missing`);
-    const values = given.get(flag) ?? [];
+    const values = valuesByFlag.get(flag) ?? [];
     if (spec.repeats !== true && values.length > 0) return fail(`${flag}: is given twice`);
-    given.set(flag, [...values, value]);
+    valuesByFlag.set(flag, [...values, value]);
   }
   return ok({
     positional,
-    has: (flag) => given.has(flag),
-    value: (flag) => given.get(flag)?.[0] ?? null,
-    all: (flag) => given.get(flag) ?? [],
+    has: (flag) => valuesByFlag.has(flag),
+    value: (flag) => valuesByFlag.get(flag)?.[0] ?? null,
+    all: (flag) => valuesByFlag.get(flag) ?? [],
   });
 }
 

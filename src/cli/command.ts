@@ -41,10 +41,10 @@ export function parseCommand(command: CliCommand, argv: readonly string[]): Resu
   const args = readArgs(argv, flags);
   if (!args.ok) return fail(`${name}: ${args.error}`);
   const { positional } = args.value;
-  const [least, most] = words;
+  const [minWords, maxWords] = words;
   const usage = `usage: ${usageLinesOf(command).join(' | ')}; try help ${name}`;
-  if (positional.length < least) return fail(`${name}: something is missing; ${usage}`);
-  if (positional.length > most)
+  if (positional.length < minWords) return fail(`${name}: something is missing; ${usage}`);
+  if (positional.length > maxWords)
     return fail(`${name}: too much: ${JSON.stringify(positional.at(-1))}; ${usage}`);
   return args;
 }

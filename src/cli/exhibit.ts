@@ -82,21 +82,22 @@ async function exhibit(args: Args, io: Io, deps: CliDependencies): Promise<Resul
     if (!scenarios.ok) return scenarios;
     const { given = [] } = rule;
     const key = [rule.story, ...given].join(' ');
-    const known = shared.get(key);
-    const on = known ?? { runs: 0, violated: [] };
+    const cachedRuns = shared.get(key);
+    const on = cachedRuns ?? { runs: 0, violated: [] };
     shared.set(key, on);
     const off: Exhibit['off'] = { runs: 0, missed: [], by: {} };
     const degraded: Exhibit['degraded'] = [];
     exhibits.push({ rule: rule.id, story: rule.story, guards: rule.guards, on, off, degraded });
     for (let seed = seeds.value.from; seed <= seeds.value.to; seed++) {
-      if (known === undefined) {
+      if (cachedRuns === undefined) {
         tasks.push({ kind: 'exhibit', scenario: { ...scenarios.value.on, seed }, wanted: [] });
         listeners.push((at, { violated: checks }) => {
           on.runs++;
           // If the rule's story runs with a deliberate defect (`given`), that defect violates other checks too, so only the rule's own
           // checks count.
-          const bad = given.length === 0 ? checks : checks.filter((check) => rule.guards.includes(check));
-          if (bad.length > 0) on.violated.push({ seed: at, checks: bad.join(', ') });
+          const violatedChecks =
+            given.length === 0 ? checks : checks.filter((check) => rule.guards.includes(check));
+          if (violatedChecks.length > 0) on.violated.push({ seed: at, checks: violatedChecks.join(', ') });
         });
       }
       tasks.push({ kind: 'exhibit', scenario: { ...scenarios.value.off, seed }, wanted: rule.guards });
@@ -113,13 +114,13 @@ async function exhibit(args: Args, io: Io, deps: CliDependencies): Promise<Resul
   const problem = await runAll(tasks, jobs.value, deps, listeners, (done) => counter.show(done, violated()));
   counter.clear();
   if (problem !== null) return fail(problem);
-  const good = exhibits.every(isGood);
+  const isAllGood = exhibits.every(isGood);
   await io.out(
     args.has('--json')
-      ? `${JSON.stringify({ seeds: seeds.value, ok: good, exhibits })}\n`
+      ? `${JSON.stringify({ seeds: seeds.value, ok: isAllGood, exhibits })}\n`
       : `${textOf(exhibits, seeds.value)}\n`,
   );
-  return ok(good ? 0 : 1);
+  return ok(isAllGood ? 0 : 1);
 }
 
 /**

@@ -115,15 +115,17 @@ export function runInspectTask({ files, zoneLabel, plan: steps, prints }: Inspec
 
 function asDocument(imported: ImportedCluster, keepNames: boolean, plan?: ClusterChangePlan): InspectAnswer {
   const problems = imported.readings.flatMap((reading) => reading.problems);
-  const made = scenarioOfImportedCluster(imported, { keepNames, plan });
-  if (made.scenario === null) {
+  const scenarioResult = scenarioOfImportedCluster(imported, { keepNames, plan });
+  if (scenarioResult.scenario === null) {
     const names = imported.readings.map(({ name }) => name).join(', ');
     return fail(
-      problems[0] === undefined ? `${names}: ${sentenceInEnglish(made.why)}` : sentenceInEnglish(problems[0]),
+      problems[0] === undefined
+        ? `${names}: ${sentenceInEnglish(scenarioResult.why)}`
+        : sentenceInEnglish(problems[0]),
     );
   }
-  const notes = [...problems, ...made.notes].map((note) => sentenceInEnglish(note));
-  return ok({ out: JSON.stringify(omitDefaults(made.scenario), null, 2), notes });
+  const notes = [...problems, ...scenarioResult.notes].map((note) => sentenceInEnglish(note));
+  return ok({ out: JSON.stringify(omitDefaults(scenarioResult.scenario), null, 2), notes });
 }
 
 /** Prints the findings in a real cluster's output. The command succeeds even if that cluster is broken. */
@@ -135,16 +137,16 @@ async function inspectCommand(args: Args, io: Io, deps: CliDependencies): Promis
   const prints: InspectTask['prints'] = args.has('--document')
     ? { as: 'document', keepNames: args.has('--keep-names') }
     : { as: args.has('--json') ? 'json' : 'text', price: Number(price) };
-  const wanted = { zoneLabel: args.value('--zone-label'), plan: args.value('--plan'), prints };
-  return inspectAndPrint(args.positional, wanted, io, deps);
+  const inspectOptions = { zoneLabel: args.value('--zone-label'), plan: args.value('--plan'), prints };
+  return inspectAndPrint(args.positional, inspectOptions, io, deps);
 }
 
 function asText({ summary, problems, sections, plan }: InspectReport): string {
   const blocks = sections.map(({ title, facts }) => [
     title,
     ...facts.map(({ state, words, more, stories }) => {
-      const said = [words, ...more, ...(stories.length > 0 ? [`Stories: ${stories.join(', ')}.`] : [])];
-      return `  ${state.padEnd(9)}${wrapText(said.join(' '), 100, 11)}`;
+      const sentences = [words, ...more, ...(stories.length > 0 ? [`Stories: ${stories.join(', ')}.`] : [])];
+      return `  ${state.padEnd(9)}${wrapText(sentences.join(' '), 100, 11)}`;
     }),
   ]);
   return [

@@ -92,19 +92,19 @@ export async function runLayouts(
   const jobs = layoutJobsOfPlan(plan);
   const results = new LayoutResults(plan);
   const counter = counterOf(jobs.length);
-  const heard = { done: 0, violated: 0, added: ok(null) as Result<null> };
+  const tally = { done: 0, violated: 0, added: ok(null) as Result<null> };
   await deps.runTasks(
     jobs.map((job) => ({ kind: 'layout', job }) as const),
     threads,
     (answer) => {
-      heard.added = results.add(must(jobs[heard.done++], 'the job of an answer'), answer);
-      heard.violated += Number(answer.ok && answer.value.run.violated.length > 0);
-      counter.show(heard.done, heard.violated);
-      return heard.added.ok;
+      tally.added = results.add(must(jobs[tally.done++], 'the job of an answer'), answer);
+      tally.violated += Number(answer.ok && answer.value.run.violated.length > 0);
+      counter.show(tally.done, tally.violated);
+      return tally.added.ok;
     },
   );
   counter.clear();
-  return heard.added.ok ? ok(results) : heard.added;
+  return tally.added.ok ? ok(results) : tally.added;
 }
 
 async function readPlan(args: Args, io: Io): Promise<Result<LayoutsPlan>> {
@@ -148,22 +148,22 @@ async function readPlan(args: Args, io: Io): Promise<Result<LayoutsPlan>> {
 async function readRequest(args: Args, io: Io): Promise<Result<LayoutsRequest>> {
   if (args.positional.length === 0) return ok(DEFAULT_LAYOUTS_REQUEST);
   let { load } = DEFAULT_LAYOUTS_REQUEST;
-  const of: LayoutsRequest['of'][number][] = [];
+  const layoutSources: LayoutsRequest['of'][number][] = [];
   for (const word of args.positional) {
     const link = await readLink(word, io, 'layouts');
     if (!link.ok) return link;
     if (link.value?.address.kind === 'layouts') {
-      of.push(...link.value.address.request.of);
+      layoutSources.push(...link.value.address.request.of);
       load = link.value.address.request.load;
       continue;
     }
     const scenario = await readDocument(word, args, io);
     if (!scenario.ok) return scenario;
-    of.push(scenario.value);
+    layoutSources.push(scenario.value);
   }
-  return of.length > LAYOUTS_MAX
-    ? fail(`expected at most ${LAYOUTS_MAX} layouts, got ${of.length}`)
-    : ok({ of, load });
+  return layoutSources.length > LAYOUTS_MAX
+    ? fail(`expected at most ${LAYOUTS_MAX} layouts, got ${layoutSources.length}`)
+    : ok({ of: layoutSources, load });
 }
 
 async function readDocument(word: string, args: Args, io: Io): Promise<Result<ScenarioDoc>> {

@@ -19,11 +19,11 @@ export function linkFingerprintOf(
   { createEngine }: Pick<CliDependencies, 'createEngine'>,
 ): LinkFingerprint | null {
   try {
-    const built = createEngine(scenario, { history: false });
-    if (!built.ok) return null;
+    const engineResult = createEngine(scenario, { history: false });
+    if (!engineResult.ok) return null;
     const until = at ?? BEGINNING_US;
-    built.value.advance(until, ITEMS_MAX);
-    return built.value.linkFingerprint(until);
+    engineResult.value.advance(until, ITEMS_MAX);
+    return engineResult.value.linkFingerprint(until);
   } catch {
     // If the simulator hits a bug, the link is needed all the more, so go on without a fingerprint.
     return null;

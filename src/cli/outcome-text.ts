@@ -26,9 +26,9 @@ const GAPS_SHOWN = 4;
 const FOLLOWERS_NAMED = 2;
 
 export function exitCodeOfOutcomes(outcomes: readonly Outcome[], isStrict: boolean): number {
-  const fails = (outcome: Outcome) =>
+  const isFailure = (outcome: Outcome) =>
     outcome.result === 'broken' || isInconclusive(outcome) || (isStrict && outcome.result !== 'ok');
-  return outcomes.some(fails) ? EXIT_FAILED : EXIT_OK;
+  return outcomes.some(isFailure) ? EXIT_FAILED : EXIT_OK;
 }
 
 /** Formats the end of the output of `run`: safety, service, reads, delivery, what is still waiting, and the result in one line. */
@@ -41,7 +41,7 @@ export function outcomeText(outcome: Outcome): string {
       ? [`${heldCount(safety)} held, ${excused.length} excused by damage: ${excused.join(', ')}`]
       : []),
   ];
-  const held = verdicts.join(', ') || 'and held';
+  const verdictText = verdicts.join(', ') || 'and held';
   const titled = (title: string, lines: readonly string[]) =>
     lines.map((line, i) => [i === 0 ? title : '', line]);
   const rows = [
@@ -49,7 +49,7 @@ export function outcomeText(outcome: Outcome): string {
       'safety',
       safety.judged === 0
         ? 'no check judged this run'
-        : `${countWithNoun(safety.judged, 'check')} judged this run, ${held}`,
+        : `${countWithNoun(safety.judged, 'check')} judged this run, ${verdictText}`,
     ],
     ...titled('service', serviceLines(outcome)),
     ...titled('reads', readsLines(outcome)),
@@ -89,27 +89,27 @@ function serviceLines({ service, atMs }: Outcome): string[] {
   const { offered, answered, oldestWaitingMs } = service.writes;
   const oldest = oldestWaitingMs === null ? '' : ` (the oldest ${formatRoundedMs(oldestWaitingMs)})`;
   const counts = `${countWithNoun(offered, 'write')}: ${formatCount(answered)} answered, ${formatCount(failed)} failed, ${formatCount(waiting)} still waiting${oldest}`;
-  const counted = (count: number, noun: string, what: string) =>
-    count === 0 ? [] : [`${countWithNoun(count, noun)} ${count === 1 ? 'was' : 'were'} ${what}`];
+  const countPhrase = (count: number, noun: string, predicate: string) =>
+    count === 0 ? [] : [`${countWithNoun(count, noun)} ${count === 1 ? 'was' : 'were'} ${predicate}`];
   const restarts = service.offered - offered;
   const slowness = [
-    ...counted(restarts, 'attempt', 'aborted and tried again'),
-    ...counted(slow, restarts === 0 ? 'write' : 'attempt', 'only slow'),
+    ...countPhrase(restarts, 'attempt', 'aborted and tried again'),
+    ...countPhrase(slow, restarts === 0 ? 'write' : 'attempt', 'only slow'),
   ];
   if (gaps.length === 0) return [counts, ...slowness];
   const isOpen = (gap: Gap) => (gap.untilMs === null ? 1 : 0);
-  const shown = gaps
+  const shownGaps = gaps
     .toSorted((a, b) => isOpen(b) - isOpen(a) || gapLengthMs(b, atMs) - gapLengthMs(a, atMs))
     .slice(0, GAPS_SHOWN)
     .sort((a, b) => a.fromMs - b.fromMs);
-  const [zone = null, otherZone] = new Set(shown.map((gap) => gap.zone));
+  const [zone = null, otherZone] = new Set(shownGaps.map((gap) => gap.zone));
   const from = (each: Gap['zone']) => (each === null ? '' : ` from ${each}`);
-  const list = shown.map((gap) => gapText(gap, otherZone === undefined ? '' : from(gap.zone)));
-  if (gaps.length > shown.length) list.push(`and ${gaps.length - shown.length} shorter`);
-  const whose = otherZone === undefined && zone !== null ? `,${from(zone)}` : '';
+  const list = shownGaps.map((gap) => gapText(gap, otherZone === undefined ? '' : from(gap.zone)));
+  if (gaps.length > shownGaps.length) list.push(`and ${gaps.length - shownGaps.length} shorter`);
+  const zoneSuffix = otherZone === undefined && zone !== null ? `,${from(zone)}` : '';
   return [
     counts,
-    `${lackIn(gaps)} for ${formatRoundedMs(withoutServiceMs)} of ${formatRoundedMs(atMs)}${whose}: ${list.join(', ')}`,
+    `${lackIn(gaps)} for ${formatRoundedMs(withoutServiceMs)} of ${formatRoundedMs(atMs)}${zoneSuffix}: ${list.join(', ')}`,
     ...slowness,
   ];
 }
@@ -144,11 +144,11 @@ function silenceOf({ reads }: Outcome): string | null {
 
 function gapText(gap: Gap, whose: string): string {
   const { fromMs, untilMs, cause } = gap;
-  const when =
+  const periodText =
     untilMs === null
       ? `since ${moment(fromMs)}`
       : `at ${moment(fromMs)} for ${formatRoundedMs(untilMs - fromMs)}`;
-  return `${cause === 'client' ? 'a stopped client' : keysOf(gap)}${whose} ${when}`;
+  return `${cause === 'client' ? 'a stopped client' : keysOf(gap)}${whose} ${periodText}`;
 }
 
 function keysOf(gap: Gap): string {
@@ -275,19 +275,20 @@ function writesText({ offered, answered, waiting, gaps }: Outcome['service']): s
 function wellOf({ service, delivery }: Outcome): string[] {
   const following = delivery.filter(({ state }) => state === 'following');
   const starting = following.filter((each) => each.starting);
-  const listed = (some: readonly Delivery[], one: string, many: string): string[] => {
-    if (some.length === 0) return [];
-    const names = some.length > FOLLOWERS_NAMED ? namesOfKinds(some) : some.map(({ id }) => id);
-    return [`${names.join(' and ')} ${some.length === 1 ? one : many}`];
+  const listDeliveries = (deliveries: readonly Delivery[], one: string, many: string): string[] => {
+    if (deliveries.length === 0) return [];
+    const names =
+      deliveries.length > FOLLOWERS_NAMED ? namesOfKinds(deliveries) : deliveries.map(({ id }) => id);
+    return [`${names.join(' and ')} ${deliveries.length === 1 ? one : many}`];
   };
   return [
     writesText(service),
-    ...listed(
+    ...listDeliveries(
       following.filter((each) => !each.starting),
       'follows',
       'follow',
     ),
-    ...listed(starting, 'is starting', 'are starting'),
+    ...listDeliveries(starting, 'is starting', 'are starting'),
   ];
 }
 
@@ -309,13 +310,15 @@ export function comparisonVerdictText(
   isTooSoon: boolean,
 ): string {
   const failsMore = effects.some((each) => each.figure === 'failedWrites' && each.b > each.a);
-  const lines = (failsMore ? ['worse', 'ahead on other figures'] : ['better', 'worse']).flatMap((way) =>
+  const lines = (failsMore ? ['worse', 'ahead on other figures'] : ['better', 'worse']).flatMap((direction) =>
     [false, true].flatMap((certain) => {
-      const some = effects.filter(
-        (each) => each.b > each.a === (way === 'worse') && isConclusiveAfterOnePair(each) === certain,
+      const matchingEffects = effects.filter(
+        (each) => each.b > each.a === (direction === 'worse') && isConclusiveAfterOnePair(each) === certain,
       );
       const pairs = certain ? '' : ` in ${RUN_PAIRS_TO_CONFIRM} of ${RUN_PAIRS_TO_CONFIRM} pairs of runs`;
-      return some.length === 0 ? [] : [`b is ${way}${pairs}: ${some.map(effectText).join('; ')}`];
+      return matchingEffects.length === 0
+        ? []
+        : [`b is ${direction}${pairs}: ${matchingEffects.map(effectText).join('; ')}`];
     }),
   );
   if (lines.length > 0) return lines.join('\n');

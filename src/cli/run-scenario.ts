@@ -50,12 +50,12 @@ export async function runScenario(
   io: Io,
   options: RunScenarioOptions,
 ): Promise<Result<Report>> {
-  const built = deps.createEngine(scenario, { history: false, checks: options.checks });
-  if (!built.ok) return built;
-  const engine = built.value;
+  const engineResult = deps.createEngine(scenario, { history: false, checks: options.checks });
+  if (!engineResult.ok) return engineResult;
+  const engine = engineResult.value;
   if (options.onRecord !== undefined) engine.onRecord = options.onRecord;
   options.atStart?.(engine);
-  const asked = options.isTrial === true ? new Set<string>() : userCommandTexts(scenario);
+  const userCommands = options.isTrial === true ? new Set<string>() : userCommandTexts(scenario);
   const progress = new ProgressLine(io, options.progress);
   const startedMs = io.now();
   let refused = 0;
@@ -65,7 +65,7 @@ export async function runScenario(
     const moved = engine.advance(Math.min(scenario.untilUs, nextUs), SLICE_ITEMS);
     for (const refusal of engine.refusals.slice(refused)) {
       progress.clear();
-      if (asked.has(formatTimedCommand(refusal))) return fail(refusedCommandText(refusal));
+      if (userCommands.has(formatTimedCommand(refusal))) return fail(refusedCommandText(refusal));
       const reason = formatStatement(refusal.reason, english);
       io.err(`note: the story's step ${formatAction(refusal.action)} was not possible: ${reason}\n`);
     }
@@ -90,9 +90,10 @@ function originNote(
 ): string | null {
   const from = linkFingerprint === null ? null : engine.differsFrom(linkFingerprint);
   // A link from another release needs no explanation here: one was printed when the link was read.
-  const why = release === RELEASE_NAME ? 'this link was made with another version of the model: ' : '';
+  const reasonPrefix =
+    release === RELEASE_NAME ? 'this link was made with another version of the model: ' : '';
   if (from !== null)
-    return `${why}from ${(from / US_PER_S).toFixed(1)} s on, or a little earlier, the run differs from the one its sender saw`;
+    return `${reasonPrefix}from ${(from / US_PER_S).toFixed(1)} s on, or a little earlier, the run differs from the one its sender saw`;
   return mayDiffer
     ? 'this link was made with an earlier version: the run may differ from the one its sender saw'
     : null;

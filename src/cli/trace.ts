@@ -70,8 +70,12 @@ async function traceCommand(args: Args, io: Io, deps: CliDependencies): Promise<
     if (checks.value !== undefined) return fail(`--checks: does not go with --format ${format}`);
     return picture(format, source.value, kinds.value, io);
   }
-  const how = { progress: args.has('--progress'), checks: checks.value, isTrial: source.value.isTrial };
-  if (format === 'jepsen') return clientHistory(source.value.scenario, how, io, deps);
+  const runOptions = {
+    progress: args.has('--progress'),
+    checks: checks.value,
+    isTrial: source.value.isTrial,
+  };
+  if (format === 'jepsen') return clientHistory(source.value.scenario, runOptions, io, deps);
   let pending: string[] = [];
   let chars = 0;
   const flush = async () => {
@@ -82,7 +86,7 @@ async function traceCommand(args: Args, io: Io, deps: CliDependencies): Promise<
     await io.out(text);
   };
   const report = await runScenario(source.value.scenario, deps, io, {
-    ...how,
+    ...runOptions,
     onRecord: (each) => {
       if (kinds.value !== null && !kinds.value.has(each.event.kind)) return;
       unseen.delete(each.event.kind);

@@ -57,9 +57,9 @@ async function url(args: Args, io: Io, deps: CliDependencies): Promise<Result<nu
   if (selection !== null && !SELECTION_PATTERN.test(selection)) {
     return fail(`--sel: expected something like region:3, got ${JSON.stringify(selection)}`);
   }
-  const look = args.value('--look');
-  if (look !== null && !isPageMode(look))
-    return fail(`--look: expected story, instruments or lesson, got ${JSON.stringify(look)}`);
+  const pageMode = args.value('--look');
+  if (pageMode !== null && !isPageMode(pageMode))
+    return fail(`--look: expected story, instruments or lesson, got ${JSON.stringify(pageMode)}`);
   const tool = args.value('--tool');
   if (tool !== null && !isTool(tool))
     return fail(`--tool: expected one of ${TOOL_PANEL_IDS.join(', ')}, got ${JSON.stringify(tool)}`);
@@ -67,7 +67,7 @@ async function url(args: Args, io: Io, deps: CliDependencies): Promise<Result<nu
     scenario,
     viewpoint: { tool: linked, ...viewpoint },
   } = source.value;
-  const opened = tool ?? (look === 'story' || look === 'lesson' ? undefined : linked);
+  const opened = tool ?? (pageMode === 'story' || pageMode === 'lesson' ? undefined : linked);
   const moment = at.value ?? viewpoint.at;
   if (moment !== null && moment > interactiveEndTime(scenario))
     io.err(
@@ -81,7 +81,7 @@ async function url(args: Args, io: Io, deps: CliDependencies): Promise<Result<nu
           ...viewpoint,
           at: moment,
           selection: selection ?? viewpoint.selection,
-          ...(look === null ? {} : { look }),
+          ...(pageMode === null ? {} : { look: pageMode }),
           ...(opened === undefined ? {} : { tool: opened }),
         },
         linkFingerprintOf({ ...scenario, untilUs: interactiveEndTime(scenario) }, moment, deps),

@@ -87,9 +87,10 @@ async function vary(args: Args, io: Io, deps: CliDependencies): Promise<Result<n
   const report = await varyReportInEnglish(plan.value, answers, args.value('--base'));
   if (args.has('--csv')) await io.out(varyCsv(report));
   else await io.out(`${args.has('--json') ? JSON.stringify(report) : text(plan.value, report)}\n`);
-  const fails = ({ status }: VaryPoint) => status === 'broken' || (args.has('--strict') && status !== 'ok');
+  const isFailure = ({ status }: VaryPoint) =>
+    status === 'broken' || (args.has('--strict') && status !== 'ok');
   return ok(
-    report.points.some(fails) || report.points.every(({ status }) => status === 'unjudged')
+    report.points.some(isFailure) || report.points.every(({ status }) => status === 'unjudged')
       ? EXIT_FAILED
       : EXIT_OK,
   );
@@ -143,14 +144,14 @@ function baselineText({ against, request, dial, runs }: VaryPlan): string | unde
 const amount = (value: number) => value.toFixed(value < 100 && !Number.isInteger(value) ? 2 : 0);
 
 function flatLines({ figures }: VaryPlan, points: readonly VaryPoint[]): string[] {
-  const own = points.filter(({ line }) => line === 'own');
-  const flat = flatCurveReasonOf(own, figures);
+  const ownLinePoints = points.filter(({ line }) => line === 'own');
+  const flat = flatCurveReasonOf(ownLinePoints, figures);
   if (flat === null) return [];
   const words =
     'id' in flat
       ? flatCurveWords[flat.is](flat.id, amount(flat.least), amount(flat.most))
       : flatCurveWords[flat.is];
-  return [own.length < points.length ? `line own: ${words}` : words];
+  return [ownLinePoints.length < points.length ? `line own: ${words}` : words];
 }
 
 function text(plan: VaryPlan, { points }: VaryReport): string {

@@ -66,10 +66,10 @@ class Client implements Database {
     const committed = await this.source(this.position);
     if (committed === null) return fail('there is no such database at this moment');
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const late = new Promise<null>((resolve) => {
+    const timeout = new Promise<null>((resolve) => {
       timer = setTimeout(() => resolve(null), QUERY_MS);
     });
-    const reply = await Promise.race([this.remote.query(committed, text), late]);
+    const reply = await Promise.race([this.remote.query(committed, text), timeout]);
     clearTimeout(timer);
     if (reply === null) {
       this.startOver();

@@ -114,9 +114,9 @@ export class EngineCore implements Omit<
   private newestSometimes = 0;
   private analysisHistory: AnalysisHistory;
   /** The run's idle state at the newest computed moment. */
-  private rest = NEVER_IDLE;
+  private idleState = NEVER_IDLE;
   private readonly prints = new FingerprintLog();
-  private given: ScenarioDoc;
+  private givenScenario: ScenarioDoc;
   /** Caches the timeline marks with their caption text filled in, because the page is sent the marks whenever the array's identity changes. */
   private wordedMarks = new WeakMap<readonly TimeAxisMark[], readonly TimeAxisMark[]>();
   /** The condition that `advanceUntil` is waiting for; null outside that call. */
@@ -128,7 +128,7 @@ export class EngineCore implements Omit<
     run: Run,
     private readonly options: EngineOptions,
   ) {
-    this.given = run.scenario;
+    this.givenScenario = run.scenario;
     this.document = this.documentWith(run.scenario.commands);
     run.scenario = this.document;
     this.run = run;
@@ -161,7 +161,7 @@ export class EngineCore implements Omit<
 
   /** The document as it is saved and shared. After `continueRun` it keeps its original end time. */
   get savedDoc(): ScenarioDoc {
-    return { ...this.given, commands: this.document.commands };
+    return { ...this.givenScenario, commands: this.document.commands };
   }
 
   get at(): SimTime {
@@ -342,8 +342,9 @@ export class EngineCore implements Omit<
     const { untilUs } = this.documentWith(commands);
     if (this.history === null) return fail(['no.history']);
     if (commands.length > LIMITS.commands) return fail(['no.commands-left', LIMITS.commands]);
-    for (const { at, do: what } of commands)
-      if (!Number.isInteger(at) || at < 0 || at > untilUs) return fail(['no.moment', what, at, untilUs]);
+    for (const { at, do: actionName } of commands)
+      if (!Number.isInteger(at) || at < 0 || at > untilUs)
+        return fail(['no.moment', actionName, at, untilUs]);
     const sorted = sortCommands(commands);
     const differsAt = firstDifferingTime(document.commands, sorted);
     const { at } = this;
@@ -354,11 +355,11 @@ export class EngineCore implements Omit<
     const drainsAt =
       lastBefore === last
         ? Infinity
-        : Math.max(this.rest.firstQuietAt ?? Infinity, Math.min(lastBefore, last));
+        : Math.max(this.idleState.firstQuietAt ?? Infinity, Math.min(lastBefore, last));
     // Adding or removing `continueRun` changes whether and when the run ends.
     const isEndMoved = document.commands.some(isContinueRunCommand) !== sorted.some(isContinueRunCommand);
     const endsAt = isEndMoved
-      ? Math.min(this.rest.firstQuietAt ?? Infinity, this.newestAt, untilUs)
+      ? Math.min(this.idleState.firstQuietAt ?? Infinity, this.newestAt, untilUs)
       : Infinity;
     const from = Math.min(differsAt, drainsAt, endsAt);
     if (from > this.newestAt) return ok(null);
@@ -373,7 +374,7 @@ export class EngineCore implements Omit<
   /** Replaces the run's title and captions. Returns false if a caption waits for a new kind of event, which only a new run can count. */
   retell({ title, shows, beats }: ScenarioDoc): boolean {
     if (!this.run.watch.beats.follows(beats)) return false;
-    this.given = { ...this.given, title, shows, beats };
+    this.givenScenario = { ...this.givenScenario, title, shows, beats };
     this.wordedMarks = new WeakMap();
     this.setCommands(this.document.commands);
     return true;
@@ -389,7 +390,8 @@ export class EngineCore implements Omit<
   }
 
   private documentWith(commands: readonly ScenarioCommand[]): ScenarioDoc {
-    const next = commands === this.given.commands ? this.given : { ...this.given, commands };
+    const next =
+      commands === this.givenScenario.commands ? this.givenScenario : { ...this.givenScenario, commands };
     const untilUs = this.options.isOpenEnded === true ? interactiveEndTime(next) : next.untilUs;
     return untilUs === next.untilUs ? next : { ...next, untilUs };
   }
@@ -583,7 +585,7 @@ export class EngineCore implements Omit<
   differsFrom(fingerprint: LinkFingerprint): SimTime | null {
     const until = Math.min(
       this.document.untilUs,
-      firstDifferingTime(this.given.commands, this.document.commands),
+      firstDifferingTime(this.givenScenario.commands, this.document.commands),
     );
     return this.prints.differsFrom(fingerprint, until, this.ended ? this.at : null);
   }
@@ -620,7 +622,7 @@ export class EngineCore implements Omit<
   private redo(from: SimTime, executed: number): void {
     const { at, newestSometimes, onRecord, options } = this;
     const { expectsCommands, world } = this.run;
-    const heard = world.traceLength;
+    const traceLength = world.traceLength;
     const hadDrained = this.drained;
     if (this.history === null) {
       const started = startRun(this.document, false, options.memoryBytes);
@@ -636,7 +638,8 @@ export class EngineCore implements Omit<
     this.newestSometimes = newestSometimes;
     this.run.expectsCommands = expectsCommands;
     this.onRecord = (record) => {
-      const isNew = record.at === at && this.run.schedule.executed === executed && record.n >= heard - 1;
+      const isNew =
+        record.at === at && this.run.schedule.executed === executed && record.n >= traceLength - 1;
       if (isNew || (record.event.kind === 'run.drained' && !hadDrained)) onRecord?.(record);
     };
     this.advance(at);
@@ -663,7 +666,7 @@ export class EngineCore implements Omit<
     if (world.handled < this.newestHandled || world.now < this.newestAt) return;
     this.newestAt = world.now;
     this.newestHandled = world.handled;
-    this.rest = this.run.watch.rest;
+    this.idleState = this.run.watch.rest;
     if (this.history === null) return;
     const { keyframes, replayCheck, selfTest } = this.history;
     if (keyframes.maybeKeep(this.run, spacing))
@@ -687,7 +690,7 @@ export class EngineCore implements Omit<
     this.newestAt = run.world.now;
     this.newestHandled = run.world.handled;
     this.newestSometimes = run.world.sometimesTotal;
-    this.rest = run.watch.rest;
+    this.idleState = run.watch.rest;
     if (history === null) return;
     history.replayCheck.truncate(run.world.traceLength);
     history.trace.truncate(run.world.traceLength);

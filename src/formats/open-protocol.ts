@@ -100,14 +100,14 @@ export function batchOpenEvents<Event extends OpenProtocolEvent>(
   const batches: Event[][] = [];
   let bytes = 0;
   for (const event of events) {
-    const more = event.key.length + event.value.length + 2 * U64_BYTES;
+    const eventBytes = event.key.length + event.value.length + 2 * U64_BYTES;
     const last = batches.at(-1);
-    if (last !== undefined && last.length < eventsMax && bytes + more <= bytesMax) last.push(event);
+    if (last !== undefined && last.length < eventsMax && bytes + eventBytes <= bytesMax) last.push(event);
     else {
       batches.push([event]);
       bytes = RECORD_OVERHEAD_BYTES + U64_BYTES;
     }
-    bytes += more;
+    bytes += eventBytes;
   }
   return batches;
 }

@@ -96,14 +96,14 @@ function single(row: RowChange, insert: boolean): SqlStatement {
 
 /** Combines row changes into multi-row statements: deletes, then updates, then inserts (tiflow: pkg/sqlmodel/multirow.go). */
 function batched(rows: readonly RowChange[], insert: boolean, options: Options): readonly SqlStatement[] {
-  const of = (type: RowChange['type']) => rows.filter((row) => row.type === type);
+  const rowsOfType = (type: RowChange['type']) => rows.filter((row) => row.type === type);
   return [
-    ...pieces(of('DELETE'), options.txnRowsMax).map((part) => ({
+    ...pieces(rowsOfType('DELETE'), options.txnRowsMax).map((part) => ({
       ...effect('delete', part),
       text: `DELETE FROM ${tableOf(part[0])} WHERE (${part.map((row) => whereOf(row)).join(') OR (')})`,
     })),
-    ...pieces(of('UPDATE'), options.multiUpdateRowsMax).flatMap((part) => updated(part, options)),
-    ...pieces(of('INSERT'), options.txnRowsMax).map((part) => inserted(part, insert)),
+    ...pieces(rowsOfType('UPDATE'), options.multiUpdateRowsMax).flatMap((part) => updated(part, options)),
+    ...pieces(rowsOfType('INSERT'), options.txnRowsMax).map((part) => inserted(part, insert)),
   ];
 }
 
@@ -150,9 +150,9 @@ function effect(does: SqlStatement['does'], rows: readonly RowChange[]): Omit<Sq
 }
 
 function pieces<T>(all: readonly T[], size: number): readonly (readonly T[])[] {
-  const found: (readonly T[])[] = [];
-  for (let index = 0; index < all.length; index += size) found.push(all.slice(index, index + size));
-  return found;
+  const chunks: (readonly T[])[] = [];
+  for (let index = 0; index < all.length; index += size) chunks.push(all.slice(index, index + size));
+  return chunks;
 }
 
 function whereOf({ columns, data }: RowChange): string {

@@ -48,9 +48,9 @@ export function* sweepTasks({
   mix,
   options,
 }: SweepRequest): Generator<SweepTask> {
-  const how = { nemesis, mix, checks: options.checks ?? undefined, shrink: options.shrink };
+  const trialOptions = { nemesis, mix, checks: options.checks ?? undefined, shrink: options.shrink };
   for (let seed = firstSeedOfShard(from, shard); seed <= to; seed += shard.of)
-    yield { kind: 'sweep', scenario: { ...scenario, seed }, ...how };
+    yield { kind: 'sweep', scenario: { ...scenario, seed }, ...trialOptions };
 }
 
 /** Runs one seed, and shrinks its failure if asked to. The `Result` fails only if the cluster cannot be built. */
@@ -60,8 +60,8 @@ export function runSweepTask(task: SweepTask): Result<SeedTrialResult> {
   const { failure, scenario } = trial.value;
   if (failure === null || scenario === null) return trial;
   const small = shrinkFailingScenario(scenario, failure, task.checks);
-  const again = runTrial(small.scenario, { nemesis: false, checks: task.checks });
-  const { linkFingerprint } = again.ok ? again.value : trial.value;
+  const rerunResult = runTrial(small.scenario, { nemesis: false, checks: task.checks });
+  const { linkFingerprint } = rerunResult.ok ? rerunResult.value : trial.value;
   return ok({ ...trial.value, failure: small.failure, scenario: small.scenario, linkFingerprint });
 }
 

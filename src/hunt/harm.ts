@@ -28,13 +28,13 @@ export async function huntUserVisibleHarm(
   onHarm: (harm: UserVisibleHarmSearch) => void,
 ): Promise<void> {
   let harm: UserVisibleHarmSearch = { runs: 0, find: null, shrunk: null };
-  let left = (Math.min(plan.budget, DEFAULT_EVENT_BUDGET) * BUDGET_PERCENT) / 100;
+  let budgetLeft = (Math.min(plan.budget, DEFAULT_EVENT_BUDGET) * BUDGET_PERCENT) / 100;
   let last: Omit<PlannedTrial, 'hear'> | undefined;
   const update = (change: Partial<UserVisibleHarmSearch>) => {
     harm = { ...harm, ...change };
     onHarm(harm);
   };
-  const searching = () => harm.find === null && left > 0 && !runner.halted;
+  const searching = () => harm.find === null && budgetLeft > 0 && !runner.halted;
   const planned = (trial: number): Omit<PlannedTrial, 'hear'> => {
     const rng = Rng.fromSeed(plan.seed).fork(`harm/${trial}`);
     const moment = { at: rng.below(finding.at + 1) >> rng.below(2), process: null, region: null };
@@ -54,17 +54,17 @@ export async function huntUserVisibleHarm(
     const jobs = round.map(({ job }) => job);
     await runner.each(jobs, (played, i) => {
       last = round[i];
-      left -= Math.max(1, played.events);
-      const { finding: found, control, linkFingerprint } = played;
+      budgetLeft -= Math.max(1, played.events);
+      const { finding: failure, control, linkFingerprint } = played;
       // A failed assertion (a failure without `says`) breaks only an internal invariant, so it does not count as a user-visible violation.
       const isHarm =
-        found !== null && found.says !== null && found.check !== 'replicas-differ' && control === null;
+        failure !== null && failure.says !== null && failure.check !== 'replicas-differ' && control === null;
       const find: FailingTrial | null = isHarm
         ? {
             trial: first + i,
             base: played.scenario.id,
             scenario: played.scenario,
-            finding: found,
+            finding: failure,
             linkFingerprint,
             control: 'clean',
           }

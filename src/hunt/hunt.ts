@@ -112,21 +112,25 @@ function afterTrial(state: HuntState, played: TrialResult, plan: HuntPlan): Part
   const { tried, next: trial, unrelated } = state;
   const { scenario, finding, linkFingerprint } = played;
   const outcome = outcomeOf(played);
-  const counted = {
+  const withTrialCounted = {
     dots: [...state.dots, { trial, base: scenario.id, outcome, scenario, finding }],
     next: trial + 1,
     tried: addCoverage(tried, coverageOfTrial(played)),
   };
-  if (finding === null || outcome === 'not-at-rest') return counted;
-  const otherwise = plan.off.length > 0 ? 'clean' : 'none';
-  const control = outcome === 'unrelated' ? 'fails' : otherwise;
+  if (finding === null || outcome === 'not-at-rest') return withTrialCounted;
+  const defaultControl = plan.off.length > 0 ? 'clean' : 'none';
+  const control = outcome === 'unrelated' ? 'fails' : defaultControl;
   const find: FailingTrial = { trial, base: scenario.id, scenario, finding, linkFingerprint, control };
   if (outcome === 'failed') {
-    const kept = scenario.commands.map((_, i) => i);
-    return { ...counted, find, shrunk: { scenario, finding, linkFingerprint, kept, tries: 0, events: 0 } };
+    const keptIndexes = scenario.commands.map((_, i) => i);
+    return {
+      ...withTrialCounted,
+      find,
+      shrunk: { scenario, finding, linkFingerprint, kept: keptIndexes, tries: 0, events: 0 },
+    };
   }
-  const known = unrelated.some((each) => each.finding.check === finding.check);
-  return known ? counted : { ...counted, unrelated: [...unrelated, find] };
+  const isKnown = unrelated.some((each) => each.finding.check === finding.check);
+  return isKnown ? withTrialCounted : { ...withTrialCounted, unrelated: [...unrelated, find] };
 }
 
 function outcomeOf({ finding, control, isJudged }: TrialResult): TrialSummary['outcome'] {

@@ -49,15 +49,15 @@ type Steps<T> = Generator<readonly HuntJob[], T, void>;
 export class Shrinker {
   best: ShrunkRun;
   private offered: readonly Candidate[] = [];
-  private taken = -1;
+  private acceptedIndex = -1;
   /** The scenarios that were already run, as JSON. Several steps may produce the same one, and a run is deterministic. */
   private readonly tried = new Set<string>();
 
   constructor(
     found: FailingRun,
-    private readonly judged: Pick<HuntJob, 'goal' | 'checks' | 'harmOnly' | 'control'>,
+    private readonly judgeOptions: Pick<HuntJob, 'goal' | 'checks' | 'harmOnly' | 'control'>,
     /** The scenario's settings before any were randomized. */
-    private readonly plain: SystemConfig = found.scenario.config,
+    private readonly baseConfig: SystemConfig = found.scenario.config,
   ) {
     const { scenario, finding, linkFingerprint } = found;
     this.tried.add(JSON.stringify(scenario));
@@ -101,9 +101,11 @@ export class Shrinker {
       return !this.isExhausted;
     }
     // The shrunk scenario omits the commands that were refused as impossible, and those that came after the failure.
-    const kept = candidate.kept.filter((_, i) => !refused.includes(i)).slice(0, scenario.commands.length);
-    this.best = { scenario, finding, linkFingerprint, kept, ...spent };
-    this.taken = index;
+    const keptIndexes = candidate.kept
+      .filter((_, i) => !refused.includes(i))
+      .slice(0, scenario.commands.length);
+    this.best = { scenario, finding, linkFingerprint, kept: keptIndexes, ...spent };
+    this.acceptedIndex = index;
     return false;
   }
 
@@ -121,10 +123,10 @@ export class Shrinker {
     );
     for (let from = 0; from < valid.length && !this.isExhausted; from += AT_ONCE) {
       this.offered = valid.slice(from, from + AT_ONCE);
-      this.taken = -1;
-      yield this.offered.map(({ scenario }) => ({ ...this.judged, scenario, nemesis: false }));
-      const taken = this.offered[this.taken];
-      if (taken !== undefined) return candidates.indexOf(taken);
+      this.acceptedIndex = -1;
+      yield this.offered.map(({ scenario }) => ({ ...this.judgeOptions, scenario, nemesis: false }));
+      const acceptedCandidate = this.offered[this.acceptedIndex];
+      if (acceptedCandidate !== undefined) return candidates.indexOf(acceptedCandidate);
     }
     return -1;
   }
@@ -132,9 +134,9 @@ export class Shrinker {
   /** Goes once through a list of candidates, which is rebuilt after each success. Returns true if any candidate was adopted. */
   private *pass(candidates: () => readonly Candidate[]): Steps<boolean> {
     for (let from = 0, any = false; ; any = true) {
-      const taken = yield* this.first(candidates().slice(from));
-      if (taken < 0) return any;
-      from += taken;
+      const acceptedIndex = yield* this.first(candidates().slice(from));
+      if (acceptedIndex < 0) return any;
+      from += acceptedIndex;
     }
   }
 
@@ -194,8 +196,8 @@ export class Shrinker {
   }
 
   private *lighten(): Steps<void> {
-    if (!isDeepEqual(this.best.scenario.config, this.plain))
-      yield* this.first([this.changed({ config: this.plain })]);
+    if (!isDeepEqual(this.best.scenario.config, this.baseConfig))
+      yield* this.first([this.changed({ config: this.baseConfig })]);
     const { limits, ...unlimited } = this.best.scenario;
     if (limits !== undefined && (yield* this.first([{ scenario: unlimited, kept: this.best.kept }])) < 0)
       yield* this.pass(() => {
@@ -242,9 +244,9 @@ export async function shrinkFailure(
   const shrinker = new Shrinker(found, { goal, checks, harmOnly, control }, plain);
   for (const jobs of shrinker.steps()) {
     await runner.each(jobs, (played, i) => {
-      const more = shrinker.hear(played, i);
+      const shouldContinue = shrinker.hear(played, i);
       onBest(shrinker.best);
-      return more;
+      return shouldContinue;
     });
     if (runner.halted) break;
   }
@@ -269,9 +271,9 @@ export function commandGroupsOf(commands: readonly ScenarioCommand[]): Groups {
   const open = new Map<string, number[]>();
   for (const [i, command] of commands.entries()) {
     const subject = subjectOf(command);
-    const known = open.get(subject);
-    if (known !== undefined) {
-      known.push(i);
+    const openIndexes = open.get(subject);
+    if (openIndexes !== undefined) {
+      openIndexes.push(i);
     } else {
       const unit = [i];
       units.push(unit);
@@ -284,10 +286,12 @@ export function commandGroupsOf(commands: readonly ScenarioCommand[]): Groups {
 
 /** Groups commands like `commandGroupsOf`, and also joins a zone's restart or a changefeed's resumption to the command whose effect it ends. */
 function causesOf(commands: readonly ScenarioCommand[]): Groups {
-  const ends = faultEndingCommands(commands).map((end) => (end === undefined ? -1 : commands.indexOf(end)));
+  const endingIndexes = faultEndingCommands(commands).map((end) =>
+    end === undefined ? -1 : commands.indexOf(end),
+  );
   const causes: number[][] = [];
   for (const unit of commandGroupsOf(commands)) {
-    const ended = causes.find((cause) => cause.some((i) => ends[i] === unit[0]));
+    const ended = causes.find((cause) => cause.some((i) => endingIndexes[i] === unit[0]));
     if (ended === undefined) causes.push([...unit]);
     else ended.push(...unit);
   }

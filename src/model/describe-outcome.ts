@@ -172,8 +172,8 @@ export function regionsOfOutages(gaps: readonly Gap[]): RegionIdsOrCount {
   const weights = new Map(
     gaps.flatMap(({ regions, standsFor }) => regions.map((id, i) => [id, standsFor?.[i] ?? 1] as const)),
   );
-  const real = [...weights.values()].reduce((sum, weight) => sum + weight, 0);
-  return real === weights.size ? [...weights.keys()].sort((a, b) => a - b) : real;
+  const realRegionCount = [...weights.values()].reduce((sum, weight) => sum + weight, 0);
+  return realRegionCount === weights.size ? [...weights.keys()].sort((a, b) => a - b) : realRegionCount;
 }
 
 function longestMs(gaps: readonly Gap[], atMs: number): number {
@@ -220,22 +220,22 @@ export function describeStuckChangefeed(
   { id, state, lagMs, lacking, sinceMs, why, restarts }: Delivery,
   name: ReplicationTargetName = ['name.changefeed', id],
 ): OutcomeStatement[] {
-  const behind: OutcomeStatement = ['outcome.behind', name, lagMs ?? 0, lacking ?? 0, false];
-  if (sinceMs === null || why === null) return [behind];
+  const lagStatement: OutcomeStatement = ['outcome.behind', name, lagMs ?? 0, lacking ?? 0, false];
+  if (sinceMs === null || why === null) return [lagStatement];
   if (state === 'stopped') return [['outcome.stopped', id, sinceMs, lagMs ?? 0]];
   if (state === 'failed') return [['outcome.has-failed', id, sinceMs, why]];
-  return [behind, ['outcome.in-error', id, sinceMs, restarts, why]];
+  return [lagStatement, ['outcome.in-error', id, sinceMs, restarts, why]];
 }
 
 function tellViews(views: readonly Delivery[], changefeedsFollow: boolean): OutcomeStatement[] {
-  const oldestMs = (some: readonly Delivery[]) => mostLaggingDelivery(some, 'view')?.lagMs ?? 0;
+  const oldestMs = (deliveries: readonly Delivery[]) => mostLaggingDelivery(deliveries, 'view')?.lagMs ?? 0;
   const stopped = views.filter(({ state }) => state === 'stopped' || state === 'failed');
-  const behind = views.filter(({ state }) => state === 'behind');
-  const why = stopped[0]?.why ?? null;
+  const laggingViews = views.filter(({ state }) => state === 'behind');
+  const stopReason = stopped[0]?.why ?? null;
   const statements: OutcomeStatement[] = [];
-  if (why !== null) statements.push(['outcome.views-stopped', stopped.length, why]);
-  if (behind.length > 0)
-    statements.push(['outcome.views-old', behind.length, oldestMs(behind), changefeedsFollow]);
+  if (stopReason !== null) statements.push(['outcome.views-stopped', stopped.length, stopReason]);
+  if (laggingViews.length > 0)
+    statements.push(['outcome.views-old', laggingViews.length, oldestMs(laggingViews), changefeedsFollow]);
   const readable = views.filter(({ starting, lagMs }) => !starting && lagMs !== null);
   if (statements.length > 0 || readable.length === 0) return statements;
   return [['outcome.views-follow', readable.length, oldestMs(readable)]];

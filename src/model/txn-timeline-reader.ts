@@ -73,15 +73,15 @@ export class TxnTimelineReader {
     const { drafts } = this.reader;
     const holdsLong = ({ timeline: { hold } }: Draft) =>
       hold !== null && (hold.to ?? now) - hold.from >= LONG_RESOLVED_TS_HOLD_US;
-    const wanted = new Set([
+    const wantedDrafts = new Set([
       ...drafts.filter(({ timeline }) => timeline.name !== null).slice(-NAMED_MAX),
       ...drafts.filter(holdsLong).slice(-HOLDERS_MAX),
       ...drafts.filter(({ timeline }) => txnHasId(timeline, followed)),
     ]);
     if (drafts.length > 2 * DRAFTS_MAX)
-      this.reader.keepOnly(new Set([...wanted, ...drafts.slice(-DRAFTS_MAX)]));
+      this.reader.keepOnly(new Set([...wantedDrafts, ...drafts.slice(-DRAFTS_MAX)]));
     return drafts
-      .filter((draft) => wanted.has(draft))
+      .filter((draft) => wantedDrafts.has(draft))
       .map((draft) => {
         const { timeline } = draft;
         // Keep the transaction's earlier delivery status if the given trace records no longer reach back to its commit.
@@ -143,10 +143,10 @@ class Reader {
 
   /** Discards all transactions except those in `kept` and those that are still open. */
   keepOnly(kept: ReadonlySet<Draft>): void {
-    const stays = (draft: Draft) => kept.has(draft) || this.open.has(draft);
-    this.drafts = this.drafts.filter(stays);
+    const isKept = (draft: Draft) => kept.has(draft) || this.open.has(draft);
+    this.drafts = this.drafts.filter(isKept);
     for (const index of [this.byRequest, this.byStartTs])
-      for (const [id, draft] of index) if (!stays(draft)) index.delete(id);
+      for (const [id, draft] of index) if (!isKept(draft)) index.delete(id);
   }
 
   private add(at: SimTime, client: ProcessId, request: number, name: string | null): Draft {
@@ -205,7 +205,7 @@ class Reader {
       const keys = [...inMemory].flatMap(([key, lock]) =>
         lock.store === store && (lock.region ?? region) === region ? [key] : [],
       );
-      for (const key of keys) for (const held of [inMemory, locked]) held.delete(key);
+      for (const key of keys) for (const lockSet of [inMemory, locked]) lockSet.delete(key);
       timeline.lost = [...timeline.lost, ...keys.map((key) => ({ at, key, store, region }))];
       followLocksOfDead(draft, at);
     }
@@ -365,17 +365,22 @@ function deliveryOf(
     rows: readonly string[],
     database: ProcessId | null,
   ) => {
-    const known = copies.get(changefeed) ?? {
+    const replication = copies.get(changefeed) ?? {
       changefeed,
       database,
       pieces: [],
       doneAt: null,
       written: new Set(),
     };
-    if (known.doneAt !== null || rows.every((key) => known.written.has(key))) return;
-    for (const key of rows) known.written.add(key);
-    const pieces = database === null ? known.pieces : [...known.pieces, { at, rows: rows.length }];
-    copies.set(changefeed, { ...known, pieces, doneAt: known.written.size === keys.size ? at : null });
+    if (replication.doneAt !== null || rows.every((key) => replication.written.has(key))) return;
+    for (const key of rows) replication.written.add(key);
+    const pieces =
+      database === null ? replication.pieces : [...replication.pieces, { at, rows: rows.length }];
+    copies.set(changefeed, {
+      ...replication,
+      pieces,
+      doneAt: replication.written.size === keys.size ? at : null,
+    });
   };
   const isOwn = (key: string, ts: Ts | undefined) => ts === commitTs && keys.has(key);
   for (const { at, event } of records) {

@@ -79,10 +79,10 @@ export class Controls {
     if (await offer.isVisible()) await this.click('flow', offer);
     else await this.raftide.show({ view: 'messages' });
     await this.settle();
-    const shown = this.page.locator(':is([data-view=flow], [data-view=spacetime])[aria-busy=false]');
-    await shown.waitFor({ timeout: this.timeoutMs });
-    if ((await shown.getAttribute('data-view')) !== 'flow') return null;
-    return shown
+    const readyDiagram = this.page.locator(':is([data-view=flow], [data-view=spacetime])[aria-busy=false]');
+    await readyDiagram.waitFor({ timeout: this.timeoutMs });
+    if ((await readyDiagram.getAttribute('data-view')) !== 'flow') return null;
+    return readyDiagram
       .locator('.flow-arrow')
       .evaluateAll((arrows) => arrows.map(({ ariaLabel }) => ariaLabel ?? ''));
   }
@@ -135,9 +135,9 @@ export class Controls {
   }
 
   async select(step: string, ref: EntityRef): Promise<void> {
-    const thing = await this.thing(step, ref);
+    const element = await this.thing(step, ref);
     // Do not click an item that is already selected: that would open its menu.
-    if ((await thing.getAttribute('aria-pressed')) !== 'true') await this.click(step, thing);
+    if ((await element.getAttribute('aria-pressed')) !== 'true') await this.click(step, element);
     await this.settle();
   }
 
@@ -194,9 +194,9 @@ export class Controls {
     const element = this.page.locator(
       `[data-verb=${JSON.stringify(id)}], [data-more-verb=${JSON.stringify(id)}]`,
     );
-    const more = this.page.locator('[data-more]:enabled');
-    if ((await element.count()) === 0 && (await more.count()) > 0) {
-      await this.click(step, more);
+    const moreButton = this.page.locator('[data-more]:enabled');
+    if ((await element.count()) === 0 && (await moreButton.count()) > 0) {
+      await this.click(step, moreButton);
       await this.page.getByRole('menuitem').first().waitFor({ timeout: this.timeoutMs });
     }
     if ((await element.count()) === 0) return null;
@@ -269,11 +269,11 @@ export class Controls {
           const toast = [...document.querySelectorAll<HTMLElement>('[data-toast]')].find(
             ({ dataset }) => !toasts.includes(dataset['toast']),
           );
-          const left = [...known];
+          const unmatchedCommands = [...known];
           for (const command of await window.raftide.commands()) {
-            const i = left.indexOf(JSON.stringify(command));
+            const i = unmatchedCommands.indexOf(JSON.stringify(command));
             if (i < 0) return command.at;
-            left.splice(i, 1);
+            unmatchedCommands.splice(i, 1);
           }
           if (toast !== undefined) return toast.textContent;
           await new Promise(requestAnimationFrame);
@@ -287,8 +287,8 @@ export class Controls {
   }
 
   private drawnRefs(): Promise<string[]> {
-    const things = this.page.locator('[data-ref]:visible');
-    return things.evaluateAll((all) => all.map((each) => each.getAttribute('data-ref') ?? ''));
+    const elements = this.page.locator('[data-ref]:visible');
+    return elements.evaluateAll((all) => all.map((each) => each.getAttribute('data-ref') ?? ''));
   }
 
   /**
@@ -298,8 +298,8 @@ export class Controls {
   private async drawnAs(ref: EntityRef): Promise<EntityRef | undefined> {
     await this.closeMenu();
     await this.settle();
-    const drawn = await this.drawnRefs();
-    return [ref, ...(await this.standIns(ref))].find((each) => drawn.includes(each));
+    const visibleRefs = await this.drawnRefs();
+    return [ref, ...(await this.standIns(ref))].find((each) => visibleRefs.includes(each));
   }
 
   private async thing(step: string, ref: EntityRef): Promise<Locator> {
@@ -307,9 +307,10 @@ export class Controls {
     if (name !== undefined) return this.page.locator(`[data-ref=${JSON.stringify(name)}]:visible`).first();
     if ((await this.raftide.inspect(ref)) !== null)
       throw new DemoError(`${step}: ${ref} is not drawn in this view, so it cannot be clicked`);
-    const drawn = await this.drawnRefs();
+    const visibleRefs = await this.drawnRefs();
     const hint =
-      didYouMean(ref, [...new Set(drawn)]) || ` (a reference looks like ${drawn[0] ?? 'region:3'})`;
+      didYouMean(ref, [...new Set(visibleRefs)]) ||
+      ` (a reference looks like ${visibleRefs[0] ?? 'region:3'})`;
     throw new DemoError(`${step}: ${JSON.stringify(ref)} names nothing${hint}`);
   }
 

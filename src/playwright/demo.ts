@@ -48,7 +48,7 @@ export class Demo {
     this.raftide = this.presenter.raftide;
     this.controls = this.presenter.controls;
     for (const name of Object.keys(STEP_ARGUMENTS) as StepName[]) {
-      const step = Reflect.get(this, name) as (...given: unknown[]) => Promise<unknown>;
+      const step = Reflect.get(this, name) as (...args: unknown[]) => Promise<unknown>;
       Reflect.set(this, name, async (...given: unknown[]) => {
         checkArguments(name, given);
         return step.apply(this, given);
@@ -86,15 +86,15 @@ export class Demo {
       ];
       await this.page.setViewportSize({ width: Math.ceil(width), height: Math.ceil(height) });
     }
-    const shown = await this.raftide.show(wanted);
-    if (!shown.ok) throw new DemoError(shown.error);
+    const showResult = await this.raftide.show(wanted);
+    if (!showResult.ok) throw new DemoError(showResult.error);
     await this.controls.settle();
   }
 
   /** Shows your text in place of the page's narration, until the next action or `null`, and leaves time to read it. */
   async caption(words: string | null): Promise<void> {
-    const shown = await this.raftide.show({ caption: words });
-    if (!shown.ok) throw new DemoError(shown.error);
+    const showResult = await this.raftide.show({ caption: words });
+    if (!showResult.ok) throw new DemoError(showResult.error);
     if (words !== null) await this.presenter.read(words);
   }
 
@@ -122,8 +122,8 @@ export class Demo {
     target,
     ...options
   }: ActionOptions & { readonly region?: number; readonly target?: number } = {}): Promise<string> {
-    const wanted = { do: 'mergeRegion', region, target };
-    return this.presenter.clickVerb('merge', 'merge', refs('region', region), wanted, options);
+    const expectedAction = { do: 'mergeRegion', region, target };
+    return this.presenter.clickVerb('merge', 'merge', refs('region', region), expectedAction, options);
   }
 
   moveLeader({
@@ -131,14 +131,14 @@ export class Demo {
     store,
     ...options
   }: ActionOptions & { readonly region?: number; readonly store?: number } = {}): Promise<string> {
-    const things =
+    const targetRefs =
       region === undefined || store === undefined
         ? [...refs('region', region), ...refs('store', store)]
         : [`peer:${region}@${store}`];
     return this.presenter.clickVerb(
       'moveLeader',
       'move',
-      things,
+      targetRefs,
       { do: 'transferLeader', region, store },
       options,
     );
@@ -328,8 +328,9 @@ export class Demo {
   /** Jumps to a moment of the run, such as `'12.5s'`. */
   async seek(at: string): Promise<void> {
     const us = parseMicroseconds('seek', at);
-    const there = unwrapOrThrow('seek', await this.raftide.seek(us / 1e6));
-    if (there.at < us) throw new DemoError(`seek: the run ends at ${formatTimeToMs(there.at)}, before ${at}`);
+    const reachedMoment = unwrapOrThrow('seek', await this.raftide.seek(us / 1e6));
+    if (reachedMoment.at < us)
+      throw new DemoError(`seek: the run ends at ${formatTimeToMs(reachedMoment.at)}, before ${at}`);
     await this.controls.settle();
   }
 
@@ -375,8 +376,8 @@ export class Demo {
     await this.raftide.pause();
     if (!isThere(sentence)) sentence = await this.sentence();
     if (isThere(sentence)) return sentence;
-    const why = isPlaying ? `not within ${this.manner.timeoutMs / 1_000} s` : 'the run has stopped';
-    throw new DemoError(`waitForSentence ${quoted(words)}: ${why}; the page says "${sentence}"`);
+    const reason = isPlaying ? `not within ${this.manner.timeoutMs / 1_000} s` : 'the run has stopped';
+    throw new DemoError(`waitForSentence ${quoted(words)}: ${reason}; the page says "${sentence}"`);
   }
 
   /** Waits without changing the page, for a span of real time, or of video time while recording. The span is scaled by `pace`. */

@@ -78,8 +78,8 @@ export class Presenter {
     await this.prepare(options);
     await this.controls.closeMenu();
     await this.controls.settle();
-    const shown = await this.controls.verbIds();
-    if (shown.length > 0) {
+    const visibleVerbIds = await this.controls.verbIds();
+    if (visibleVerbIds.length > 0) {
       for (const ref of things) await this.controls.selectTarget(step, ref);
       await this.controls.settle();
       const button = await this.controls.verb(step, id);
@@ -96,7 +96,7 @@ export class Presenter {
     }
     if (wanted === null)
       throw new DemoError(
-        `${step}: this view has ${shown.length === 0 ? 'no verbs' : `the verbs ${shown.join(', ')}`}`,
+        `${step}: this view has ${visibleVerbIds.length === 0 ? 'no verbs' : `the verbs ${visibleVerbIds.join(', ')}`}`,
       );
     const [ref] = things;
     if (ref === undefined)
@@ -186,7 +186,9 @@ export class Presenter {
   }
 
   private async dropCommandsAfter(step: string, seconds: number): Promise<void> {
-    const later = (await this.raftide.commands()).flatMap(({ at }, index) => (at > seconds ? [index] : []));
-    for (const index of later.reverse()) unwrapOrThrow(step, await this.raftide.edit(index, null));
+    const laterIndexes = (await this.raftide.commands()).flatMap(({ at }, index) =>
+      at > seconds ? [index] : [],
+    );
+    for (const index of laterIndexes.reverse()) unwrapOrThrow(step, await this.raftide.edit(index, null));
   }
 }

@@ -121,8 +121,8 @@ export function restoreConfig(state: ConfState): MemberConfig {
 
 /** Counts the voters that are in exactly one of the two lists. */
 function votersChanged(before: readonly PeerId[], after: readonly PeerId[]): number {
-  const left = before.filter((id) => !after.includes(id)).length;
-  return left + after.filter((id) => !before.includes(id)).length;
+  const removedCount = before.filter((id) => !after.includes(id)).length;
+  return removedCount + after.filter((id) => !before.includes(id)).length;
 }
 
 /** A configuration being edited, change by change. Order matters: `v2 l2` and `l2 v2` end differently. */
@@ -132,7 +132,7 @@ class Edit {
   learners: readonly PeerId[];
   learnersNext: readonly PeerId[];
   autoLeave: boolean;
-  private readonly fresh = new Set<PeerId>();
+  private readonly addedPeers = new Set<PeerId>();
 
   constructor(config: MemberConfig) {
     this.incoming = config.incoming;
@@ -172,7 +172,7 @@ class Edit {
       autoLeave: this.autoLeave,
     };
     checkInvariants(config);
-    return { config, fresh: this.fresh };
+    return { config, fresh: this.addedPeers };
   }
 
   private isMember(id: PeerId): boolean {
@@ -180,14 +180,14 @@ class Edit {
   }
 
   private makeVoter(id: PeerId): void {
-    if (!this.isMember(id)) this.fresh.add(id);
+    if (!this.isMember(id)) this.addedPeers.add(id);
     this.learners = withoutId(this.learners, id);
     this.learnersNext = withoutId(this.learnersNext, id);
     this.incoming = withId(this.incoming, id);
   }
 
   private makeLearner(id: PeerId): void {
-    if (!this.isMember(id)) this.fresh.add(id);
+    if (!this.isMember(id)) this.addedPeers.add(id);
     if (this.learners.includes(id)) return;
     this.incoming = withoutId(this.incoming, id);
     // A voter of the outgoing half cannot be a learner yet. It is demoted when the group leaves the joint configuration.

@@ -64,9 +64,9 @@ export function campaign(r: Raft, kind: CampaignKind): void {
   for (const id of r.trk.survivors ?? votersOf(r.trk.config)) {
     if (id === r.id) {
       // The candidate's vote for itself counts only once it is durable, like any other vote.
-      const own = r.draft(kind === 'pre-election' ? 'MsgPreVoteResp' : 'MsgVoteResp', id);
-      own.term = term;
-      r.post(own);
+      const selfVote = r.draft(kind === 'pre-election' ? 'MsgPreVoteResp' : 'MsgVoteResp', id);
+      selfVote.term = term;
+      r.post(selfVote);
       continue;
     }
     r.sink?.(

@@ -116,9 +116,9 @@ export function onAppend(r: Raft, m: Message): boolean {
   let hint = Math.min(m.index, log.lastIndex);
   let hintTerm: number;
   if (r.settings.rules.followerBacktracking) {
-    const found = log.findConflictByTerm(hint, m.logTerm);
-    hint = found.index;
-    hintTerm = found.term;
+    const conflict = log.findConflictByTerm(hint, m.logTerm);
+    hint = conflict.index;
+    hintTerm = conflict.term;
   } else {
     hintTerm = log.termOrZero(hint);
   }

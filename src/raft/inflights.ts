@@ -74,9 +74,9 @@ export class Inflights {
   }
 
   private retireNewest(): void {
-    const taken = 2 * (this.used - 1);
-    if (taken === this.ring.length) this.grow();
-    const index = (this.start + taken) % this.ring.length;
+    const usedSlots = 2 * (this.used - 1);
+    if (usedSlots === this.ring.length) this.grow();
+    const index = (this.start + usedSlots) % this.ring.length;
     this.ring[index] = this.newest;
     this.ring[index + 1] = this.newestBytes;
   }

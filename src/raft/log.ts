@@ -173,8 +173,8 @@ export class RaftLog {
     const cut = Math.min(high, offset);
     const stable = this.storage.slice(low, cut, maxSize);
     if (high <= offset || stable.length < cut - low) return stable;
-    const rest = maxSize === Infinity ? Infinity : maxSize - entriesSize(stable);
-    if (rest <= 0) return stable;
+    const bytesLeft = maxSize === Infinity ? Infinity : maxSize - entriesSize(stable);
+    if (bytesLeft <= 0) return stable;
     return limitSize(stable.concat(entries.slice(0, high - offset)), maxSize);
   }
 

@@ -32,8 +32,8 @@ function switchTo(r: Raft, changed: ChangedConfig): ConfState {
   r.sink?.('info', `${hex(r.id)} switched to configuration ${describeConfig(config)}`);
   const state = toConfState(config);
   if (r.role !== 'leader') return state;
-  const own = r.progressOf(r.id);
-  if (own === undefined || (own.isLearner && r.trk.survivors === null)) {
+  const ownProgress = r.progressOf(r.id);
+  if (ownProgress === undefined || (ownProgress.isLearner && r.trk.survivors === null)) {
     // A removed or demoted leader steps down only with `stepDownOnRemoval`. Otherwise it keeps leading, without counting itself.
     if (r.settings.stepDownOnRemoval) r.becomeFollower(r.term, NONE);
     return state;

@@ -95,16 +95,16 @@ export function groupJointCommitted(
 /** Returns the state of an election among `voters`. A peer missing from `votes` has not voted yet. With no voters, the election is won. */
 export function majorityVote(voters: readonly PeerId[], votes: Votes): VoteResult {
   if (voters.length === 0) return 'won';
-  let yes = 0;
+  let yesCount = 0;
   let missing = 0;
   for (const id of voters) {
     const vote = votes.get(id);
     if (vote === undefined) missing++;
-    else if (vote) yes++;
+    else if (vote) yesCount++;
   }
-  const needed = majoritySize(voters.length);
-  if (yes >= needed) return 'won';
-  return yes + missing >= needed ? 'pending' : 'lost';
+  const votesNeeded = majoritySize(voters.length);
+  if (yesCount >= votesNeeded) return 'won';
+  return yesCount + missing >= votesNeeded ? 'pending' : 'lost';
 }
 
 /** Returns the state of a joint election: won if both halves are won, and lost as soon as either is lost. */

@@ -23,27 +23,27 @@ export function delegateSnapshot(r: Raft, to: PeerId, pr: Progress): boolean {
   if (pr.requestedSnapshot !== 0 || pr.relay?.catchUpMatch === pr.match) return false;
   const source = sourceOf(r, to, pr, relay.snapshotFrom);
   if (source === NONE) return false;
-  const least = r.log.firstIndex - 1;
+  const compactedIndex = r.log.firstIndex - 1;
   const m = r.draft('MsgBroadcast', source);
   m.term = r.term;
-  m.index = least;
-  m.logTerm = r.log.termOrZero(least);
+  m.index = compactedIndex;
+  m.logTerm = r.log.termOrZero(compactedIndex);
   m.responses = [{ ...r.draft('MsgSnap', to), term: r.term }];
   r.sendNow(m);
   updateRelay(pr, { agent: source, catchUpMatch: pr.match });
-  pr.becomeSnapshot(least);
+  pr.becomeSnapshot(compactedIndex);
   return true;
 }
 
 function sourceOf(r: Raft, to: PeerId, { zone }: Progress, from: SnapshotSource): PeerId {
-  const own = r.trk.get(r.id)?.zone ?? 0;
-  if (own === 0 || zone === 0 || zone === own) return NONE;
-  const near = r.trk.progress
+  const ownZone = r.trk.get(r.id)?.zone ?? 0;
+  if (ownZone === 0 || zone === 0 || zone === ownZone) return NONE;
+  const sameZonePeers = r.trk.progress
     .filter((pr) => pr.id !== to && pr.zone === zone && pr.state === 'replicate' && isRecentlyActive(pr))
     .map(({ id }) => id);
-  if (from === 'agent') return chooseAgent(r, near, zone, r.settings.relay?.agent ?? 'first');
+  if (from === 'agent') return chooseAgent(r, sameZonePeers, zone, r.settings.relay?.agent ?? 'first');
   const matchOf = (id: PeerId): number => r.trk.get(id)?.match ?? 0;
-  return near.reduce((best, id) => (best === NONE || matchOf(id) > matchOf(best) ? id : best), NONE);
+  return sameZonePeers.reduce((best, id) => (best === NONE || matchOf(id) > matchOf(best) ? id : best), NONE);
 }
 
 /** Queues the leader's request to send another peer a snapshot, which may have to be created first. */

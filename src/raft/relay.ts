@@ -82,9 +82,9 @@ export function whyDirect(r: Raft, id: PeerId): DirectReason | null {
 
 /** Returns why a peer cannot share a broadcast with the other peers of its zone, or null if it can. */
 function whyNotShared(r: Raft, pr: Progress | undefined): DirectReason | null {
-  const own = r.trk.get(r.id)?.zone ?? 0;
-  if (pr === undefined || own === 0 || pr.zone === 0) return 'zone-unknown';
-  if (pr.zone === own) return 'own-zone';
+  const ownZone = r.trk.get(r.id)?.zone ?? 0;
+  if (pr === undefined || ownZone === 0 || pr.zone === 0) return 'zone-unknown';
+  if (pr.zone === ownZone) return 'own-zone';
   if (pr.state === 'snapshot') return 'snapshot';
   if (pr.state === 'probe') return 'probing';
   if (pr.relay?.missed === true) return 'missed';
@@ -141,9 +141,9 @@ export function tickTargets(r: Raft, settings: RelaySettings): void {
 export function mergeByZone(r: Raft, from: number, settings: RelaySettings): void {
   const { msgs } = r;
   if (msgs === null || msgs.length - from < 2) return;
-  const own = r.trk.get(r.id)?.zone ?? 0;
-  if (own === 0) return;
-  for (const [zone, group] of appendsByZone(r, msgs, from, own)) {
+  const ownZone = r.trk.get(r.id)?.zone ?? 0;
+  if (ownZone === 0) return;
+  for (const [zone, group] of appendsByZone(r, msgs, from, ownZone)) {
     if (group.length < 2) continue;
     const agent = chooseAgent(
       r,
@@ -164,12 +164,12 @@ export function mergeByZone(r: Raft, from: number, settings: RelaySettings): voi
       continue;
     }
     const merged = broadcastOf(r, agentAppend, targets, settings.mode);
-    let kept = from;
+    let writeIndex = from;
     for (let i = from; i < msgs.length; i++) {
       const m = msgs[i] as Message;
-      if (!targets.includes(m)) msgs[kept++] = m === agentAppend ? merged : m;
+      if (!targets.includes(m)) msgs[writeIndex++] = m === agentAppend ? merged : m;
     }
-    msgs.length = kept;
+    msgs.length = writeIndex;
   }
 }
 
@@ -195,8 +195,8 @@ function appendsByZone(r: Raft, msgs: readonly Message[], from: number, own: num
 export function shareCatchUp(r: Raft, from: number, id: PeerId): void {
   const { msgs, trk } = r;
   const pr = trk.get(id);
-  const own = trk.get(r.id)?.zone ?? 0;
-  if (msgs === null || pr === undefined || own === 0 || pr.zone === 0 || pr.zone === own) return;
+  const ownZone = trk.get(r.id)?.zone ?? 0;
+  if (msgs === null || pr === undefined || ownZone === 0 || pr.zone === 0 || pr.zone === ownZone) return;
   if (pr.relay?.missed === true || pr.relay?.catchUpMatch === pr.match) return;
   for (let i = from; i < msgs.length; i++) {
     const m = msgs[i] as Message;
@@ -243,8 +243,8 @@ function requestOf(r: Raft, append: Message, to: PeerId, holder: PeerId): Messag
 
 /** Chooses the agent among the peers `ids` of one zone. Returns `NONE` if none is eligible. */
 export function chooseAgent(r: Raft, ids: readonly PeerId[], zone: number, policy: AgentPolicy): PeerId {
-  const of = (id: PeerId): Progress => r.trk.get(id) as Progress;
-  const candidates = ids.filter((id) => mayRelay(of(id)));
+  const progressOf = (id: PeerId): Progress => r.trk.get(id) as Progress;
+  const candidates = ids.filter((id) => mayRelay(progressOf(id)));
   const [first] = candidates;
   if (first === undefined) return NONE;
   if (policy === 'first') return first;
@@ -254,11 +254,13 @@ export function chooseAgent(r: Raft, ids: readonly PeerId[], zone: number, polic
     return candidates[((mixed ^ (mixed >>> 15)) >>> 0) % candidates.length] as PeerId;
   }
   if (policy === 'sticky') {
-    const before = candidates.find((id) => of(id).relay?.isLastAgent === true);
+    const before = candidates.find((id) => progressOf(id).relay?.isLastAgent === true);
     if (before !== undefined) return before;
   }
   const sign = policy === 'min-match' ? -1 : 1;
-  return candidates.reduce((best, id) => (sign * (of(id).match - of(best).match) > 0 ? id : best));
+  return candidates.reduce((best, id) =>
+    sign * (progressOf(id).match - progressOf(best).match) > 0 ? id : best,
+  );
 }
 
 /** Marks `agent` as the only current agent of its zone. */

@@ -90,9 +90,9 @@ export class MemoryStorage {
 
   /** True if the application should call {@link createSnapshot} as soon as it can. The call clears the request. */
   takeSnapshotWanted(): boolean {
-    const wanted = this.snapWanted;
+    const wasWanted = this.snapWanted;
     this.snapWanted = false;
-    return wanted;
+    return wasWanted;
   }
 
   /** Returns the newest stored snapshot, even if it is too old to send. */

@@ -49,12 +49,17 @@ export async function validLinks(): Promise<readonly string[]> {
     ...scenario,
     commands: [...scenario.commands, { at: 70_000_000, do: 'kill', process: 'store-1' }],
   };
-  const own: ScenarioDoc = { ...clicked, id: 'mine', title: 'Mine', beats: scenario.beats.slice(0, 3) };
+  const customScenario: ScenarioDoc = {
+    ...clicked,
+    id: 'mine',
+    title: 'Mine',
+    beats: scenario.beats.slice(0, 3),
+  };
   const viewpoint = { at: 12_500_000, selection: 'region:3' };
   const links = [
     await encodeLink(scenario, viewpoint),
     await encodeLink(clicked, viewpoint),
-    await encodeLink(own),
+    await encodeLink(customScenario),
     await encodeLink({ ...scenario, seed: 99 }),
     await encodeLink(scenario, viewpoint, { steps: 5, digits: [1, 2, 3, 63, 0] }),
   ];
@@ -63,7 +68,7 @@ export async function validLinks(): Promise<readonly string[]> {
 
 /** Returns `count` corrupted links, cycling through every kind of corruption. The same random stream gives the same links. */
 export async function badLinks(rng: Rng, count: number): Promise<readonly BadLink[]> {
-  const whole = await validLinks();
+  const intactLinks = await validLinks();
   const bombs = await bombLinks();
   const json = JSON.stringify(omitDefaults(must(libraryDoc('owner-switch'), 'owner-switch')));
   const kinds: readonly (readonly [string, (link: string) => string | Promise<string>])[] = [
@@ -73,7 +78,7 @@ export async function badLinks(rng: Rng, count: number): Promise<readonly BadLin
     ['characters added', (link) => added(rng, link)],
     ['a piece lost', (link) => without(rng, link)],
     ['a piece twice', (link) => twice(rng, link)],
-    ['two links in one', (link) => link.slice(0, rng.below(link.length)) + pick(rng, whole)],
+    ['two links in one', (link) => link.slice(0, rng.below(link.length)) + pick(rng, intactLinks)],
     ['bits of the payload flipped', (link) => flipped(rng, link)],
     ['noise as payload', () => RUN + noise(rng, 1 + rng.below(2_000))],
     ['parameters', (link) => `${link}${pick(rng, ['?', '&'])}${parameters(rng)}`],
@@ -85,7 +90,7 @@ export async function badLinks(rng: Rng, count: number): Promise<readonly BadLin
   const made: BadLink[] = bombs.map((link) => ({ kind: 'a bomb', link }));
   for (let i = made.length; i < count; i++) {
     const [kind, damage] = must(kinds[i % kinds.length], 'a kind of damage');
-    made.push({ kind, link: await damage(pick(rng, whole)) });
+    made.push({ kind, link: await damage(pick(rng, intactLinks)) });
   }
   return made;
 }
@@ -182,9 +187,9 @@ function spoil(rng: Rng, value: unknown): void {
     'x'.repeat(5_000),
     [[[]]],
   ];
-  const how = rng.below(8);
-  if (how === 0) Reflect.set(value, 'constructor', inner);
-  else if (how === 1) Reflect.deleteProperty(value, name);
+  const mutationKind = rng.below(8);
+  if (mutationKind === 0) Reflect.set(value, 'constructor', inner);
+  else if (mutationKind === 1) Reflect.deleteProperty(value, name);
   else Reflect.set(value, name, pick(rng, wrong));
 }
 

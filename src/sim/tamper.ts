@@ -15,14 +15,14 @@ export function dropMessage(world: World, seq: number, outcome: 'lost' | 'discar
 /** Delays a message in flight by `byUs`. Later messages on its connection wait for it. */
 export function delayMessage(world: World, seq: number, byUs: number): void {
   const { from, to, epoch, dueAt } = flightOf(world, seq);
-  const late = Math.max(dueAt, world.now) + byUs;
-  const waits = (flight: Delivery): boolean =>
+  const delayedDueAt = Math.max(dueAt, world.now) + byUs;
+  const isAffected = (flight: Delivery): boolean =>
     flight.seq >= seq && flight.from === from && flight.to === to && flight.epoch === epoch;
   world.changeFlights((flight) =>
-    waits(flight) && flight.dueAt < late ? { ...flight, dueAt: late } : flight,
+    isAffected(flight) && flight.dueAt < delayedDueAt ? { ...flight, dueAt: delayedDueAt } : flight,
   );
   const direction = must(world.process(from).out.get(to), 'connection of a message in flight');
-  direction.lastDueAt = Math.max(direction.lastDueAt, late);
+  direction.lastDueAt = Math.max(direction.lastDueAt, delayedDueAt);
 }
 
 /** Delivers a message a second time, `byUs` after the first, even if later messages arrive in between. */

@@ -191,8 +191,8 @@ class Client implements EngineClient {
     const worker = this.options.startWorker();
     worker.addEventListener('error', (event) => {
       event.preventDefault();
-      const said = 'message' in event && typeof event.message === 'string' ? event.message : '';
-      this.onFailed(worker, said === '' ? NOT_STARTED_ERROR : said);
+      const errorMessage = 'message' in event && typeof event.message === 'string' ? event.message : '';
+      this.onFailed(worker, errorMessage === '' ? NOT_STARTED_ERROR : errorMessage);
     });
     worker.addEventListener('messageerror', () =>
       this.onFailed(worker, 'an answer of the worker could not be read'),

@@ -15,8 +15,8 @@ export class DisasterDrillRunner {
     scenario: ScenarioDoc,
     private readonly isWanted: () => boolean,
   ) {
-    const built = DisasterDrill.of(scenario, ['point-in-time']);
-    this.drill = built.ok ? built.value : null;
+    const drillResult = DisasterDrill.of(scenario, ['point-in-time']);
+    this.drill = drillResult.ok ? drillResult.value : null;
   }
 
   forecasts(): Promise<readonly DisasterForecast[] | null> {

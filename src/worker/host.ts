@@ -92,7 +92,7 @@ function noWork() {
 /** Serves the page's calls to the engine. It enforces their time budgets, because the engine may not read a clock. */
 export class EngineHost<F, M> implements EngineCalls<F, M> {
   private loaded: EngineCore | null = null;
-  private former = new PreviousRunCache();
+  private previousRuns = new PreviousRunCache();
   private prepared: { readonly key: unknown; readonly built: Result<EngineCore> } | null = null;
   private work = noWork();
   /** The fingerprints that came with a link, against which the loaded run is compared. */
@@ -106,20 +106,20 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     keptKinds: readonly TraceKind[] = [],
     wantedAt = 0,
   ): Promise<Result<LoadReply<F>>> {
-    const known = fingerprint === null ? this.former.take(scenario, wantedAt) : null;
-    const built = known === null ? this.build(scenario, keptKinds, wantedAt) : ok(known);
+    const cachedEngine = fingerprint === null ? this.previousRuns.take(scenario, wantedAt) : null;
+    const engineResult = cachedEngine === null ? this.build(scenario, keptKinds, wantedAt) : ok(cachedEngine);
     this.prepared = null;
-    if (!built.ok) return built;
-    this.former.keep(this.loaded, built.value);
+    if (!engineResult.ok) return engineResult;
+    this.previousRuns.keep(this.loaded, engineResult.value);
     this.work = noWork();
     this.compared = fingerprint;
-    this.loaded = built.value;
-    const frame = this.carrier.frame(built.value.frame());
+    this.loaded = engineResult.value;
+    const frame = this.carrier.frame(engineResult.value.frame());
     return ok({
       title: scenario.title,
-      untilUs: built.value.doc.untilUs,
+      untilUs: engineResult.value.doc.untilUs,
       frame,
-      commands: built.value.doc.commands,
+      commands: engineResult.value.doc.commands,
     });
   }
 
@@ -129,17 +129,17 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     at: SimTime,
     budgetMs: number,
   ): Promise<boolean> {
-    const built = this.build(scenario, keptKinds, at);
+    const engineResult = this.build(scenario, keptKinds, at);
     // A document that cannot be built is reported when it is loaded.
-    if (!built.ok) return true;
-    advanceWithin(budgetMs, built.value, at);
-    return built.value.ended || built.value.at >= at;
+    if (!engineResult.ok) return true;
+    advanceWithin(budgetMs, engineResult.value, at);
+    return engineResult.value.ended || engineResult.value.at >= at;
   }
 
   async unload(): Promise<void> {
     this.loaded = null;
     this.prepared = null;
-    this.former = new PreviousRunCache();
+    this.previousRuns = new PreviousRunCache();
     this.work = noWork();
   }
 
@@ -157,12 +157,17 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     const { describe } = await readings();
     const { engine } = this;
     const endMs = performance.now() + budgetMs;
-    let met: string | null = null;
-    while (met === null && !engine.ended) {
-      ({ met } = engine.advanceUntil(condition, describe, Math.min(until, engine.doc.untilUs), SLICE_ITEMS));
+    let metCondition: string | null = null;
+    while (metCondition === null && !engine.ended) {
+      ({ met: metCondition } = engine.advanceUntil(
+        condition,
+        describe,
+        Math.min(until, engine.doc.untilUs),
+        SLICE_ITEMS,
+      ));
       if (engine.at >= until || performance.now() >= endMs) break;
     }
-    return { ...this.moved(), met };
+    return { ...this.moved(), met: metCondition };
   }
 
   async step(what: 'event' | 'message' | 'tick'): Promise<AdvanceReply<F, M>> {
@@ -183,9 +188,9 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
 
   async retell(scenario: ScenarioDoc, keptKinds: readonly TraceKind[]): Promise<void> {
     if (this.engine.retell(scenario)) return;
-    const built = this.build(scenario, keptKinds, 0);
-    assert(built.ok, 'a cluster that was built before cannot be built again');
-    this.loaded = built.value;
+    const engineResult = this.build(scenario, keptKinds, 0);
+    assert(engineResult.ok, 'a cluster that was built before cannot be built again');
+    this.loaded = engineResult.value;
     this.prepared = null;
     this.compared = null;
     this.work = noWork();
@@ -213,10 +218,10 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     b: ComparedRun,
     budgetMs: number,
   ): Promise<Result<readonly Effect[]> | 'pending'> {
-    const made = this.work.comparisons.get(null, [a, b], () => PairedRunComparison.of(a, b));
-    if (!made.ok) return made;
-    within(budgetMs, () => made.value.advance(SLICE_ITEMS));
-    return made.value.effects === null ? 'pending' : ok(made.value.effects);
+    const comparisonResult = this.work.comparisons.get(null, [a, b], () => PairedRunComparison.of(a, b));
+    if (!comparisonResult.ok) return comparisonResult;
+    within(budgetMs, () => comparisonResult.value.advance(SLICE_ITEMS));
+    return comparisonResult.value.effects === null ? 'pending' : ok(comparisonResult.value.effects);
   }
 
   async findFork(failure: ViolationToExplain, budgetMs: number): Promise<ForkExplanation | number> {
@@ -304,8 +309,11 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   inspect: EngineCalls['inspect'] = async (ref) => (await readings()).inspectEntity(this.engine, ref);
   trace: EngineCalls['trace'] = async (filter) => {
     const describe = filter.text === '' ? undefined : (await readings()).describe;
-    const found = this.engine.search(filter, describe);
-    return { ...found, records: found.records.map((record) => withoutBytes(record, filter.cells === true)) };
+    const searchResult = this.engine.search(filter, describe);
+    return {
+      ...searchResult,
+      records: searchResult.records.map((record) => withoutBytes(record, filter.cells === true)),
+    };
   };
   private readonly timelines = new TxnTimelineReader();
   transactions: EngineCalls['transactions'] = async (now, followed) =>
@@ -322,7 +330,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     // A search of the log matches both a line's raw text and its text with the page's display names and short timestamps.
     const inBothNames = (event: TraceEvent) =>
       `${describe(event)}\n${shortenTimestampsInText(withDisplayNames(describe(event)))}`;
-    const search = (wanted: TraceFilter) => this.engine.search(wanted, inBothNames);
+    const search = (traceFilter: TraceFilter) => this.engine.search(traceFilter, inBothNames);
     const log = (isFolded ? notableLines : allLogLines)(search, filter);
     return {
       ...log,
@@ -397,7 +405,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
 
   private moved(): AdvanceReply<F, M> {
     const { engine } = this;
-    this.former.makeRoomFor(engine);
+    this.previousRuns.makeRoomFor(engine);
     return {
       frame: this.carrier.frame(engine.frame()),
       newest: engine.newest,

@@ -37,7 +37,7 @@ class CheckpointSoundness extends CheckBase {
   private readonly replicated: ReplicatedTables;
   private readonly forfeited: SharedCheckState['forfeited'];
   private scopes = new ChangefeedScopes();
-  private due = new Map<ChangefeedId, Due>();
+  private dueWritesByFeed = new Map<ChangefeedId, Due>();
   /** Per key: the newest upstream timestamp. */
   private upstream = new CopyOnWriteNumbers();
   /**
@@ -81,10 +81,10 @@ class CheckpointSoundness extends CheckBase {
       this.scopes.observe(event);
     } else if (event.kind === 'changefeed.state-changed') {
       this.scopes.observe(event);
-      if (isChangefeedRemoval(event)) this.due.delete(event.changefeed);
+      if (isChangefeedRemoval(event)) this.dueWritesByFeed.delete(event.changefeed);
     } else if (event.kind === 'recovery.reversed') {
       this.scopes.observe(event);
-      this.due.clear();
+      this.dueWritesByFeed.clear();
       [this.upstream, this.downstream] = [this.downstream, this.upstream];
       this.carried = new CopyOnWriteNumbers();
       this.scanned = new CopyOnWriteNumbers();
@@ -95,7 +95,8 @@ class CheckpointSoundness extends CheckBase {
     const copy = new CheckpointSoundness(shared);
     copy.evaluations = this.evaluations;
     copy.scopes = this.scopes.clone();
-    for (const [changefeed, due] of this.due) copy.due.set(changefeed, due.clone());
+    for (const [changefeed, dueWrites] of this.dueWritesByFeed)
+      copy.dueWritesByFeed.set(changefeed, dueWrites.clone());
     copy.upstream = this.upstream.clone();
     copy.downstream = this.downstream.clone();
     copy.carried = this.carried.clone();
@@ -122,7 +123,7 @@ class CheckpointSoundness extends CheckBase {
       return;
     }
     if (write.ts > this.upstream.get(key)) this.upstream.set(key, write.ts);
-    for (const due of this.due.values()) add(due, write.ts, key);
+    for (const due of this.dueWritesByFeed.values()) add(due, write.ts, key);
   }
 
   private onScanned(event: EventOf<'cdc.sent'>): void {
@@ -135,12 +136,12 @@ class CheckpointSoundness extends CheckBase {
    * it.
    */
   private begin(changefeed: ChangefeedId): void {
-    const due: Due = new BTree<number, readonly number[]>();
+    const dueWrites: Due = new BTree<number, readonly number[]>();
     for (let key = 0; key < this.keys.size; key++) {
       const ts = this.upstream.get(key);
-      if (ts > 0) add(due, ts, key);
+      if (ts > 0) add(dueWrites, ts, key);
     }
-    this.due.set(changefeed, due);
+    this.dueWritesByFeed.set(changefeed, dueWrites);
   }
 
   private onCheckpoint(
@@ -148,21 +149,23 @@ class CheckpointSoundness extends CheckBase {
     record: TraceRecord,
     report: ReportViolation,
   ): void {
-    const due = this.due.get(event.changefeed);
+    const dueWrites = this.dueWritesByFeed.get(event.changefeed);
     const scope = this.scopes.get(event.changefeed);
-    if (due === undefined || scope === null || (due.minKey() ?? Infinity) > event.checkpoint) return;
-    const lacking: { key: string; id: number; ts: Ts }[] = [];
-    due.forRange(0, event.checkpoint, true, (ts, keys) => {
+    if (dueWrites === undefined || scope === null || (dueWrites.minKey() ?? Infinity) > event.checkpoint)
+      return;
+    const missingWrites: { key: string; id: number; ts: Ts }[] = [];
+    dueWrites.forRange(0, event.checkpoint, true, (ts, keys) => {
       for (const key of keys) {
         if (!this.mustDeliver(scope, ts, key)) continue;
         this.evaluations++;
-        if (this.carried.get(key) < ts) lacking.push({ key: this.keys.keyOf(key), id: key, ts: ts as Ts });
+        if (this.carried.get(key) < ts)
+          missingWrites.push({ key: this.keys.keyOf(key), id: key, ts: ts as Ts });
       }
     });
-    due.deleteRange(0, event.checkpoint, true);
+    dueWrites.deleteRange(0, event.checkpoint, true);
     const { changefeed, checkpoint } = event;
     // A second changefeed can overwrite a change that has arrived, but cannot keep one from arriving.
-    const groups = this.forfeited.splitByCause(this.id, lacking, ({ key, id, ts }) =>
+    const groups = this.forfeited.splitByCause(this.id, missingWrites, ({ key, id, ts }) =>
       this.overwritten.get(id) >= ts ? this.forfeited.secondWriterOf(key) : null,
     );
     for (const { cause, wrong } of groups) {

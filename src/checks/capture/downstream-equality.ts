@@ -114,7 +114,7 @@ export class DownstreamEquality extends CheckBase {
   private readonly forfeited: ForfeitedGuarantees;
   private ttlVersions = new TtlVersions();
   /** Keys that the sink deleted before their time to live was over, possibly because of a wrong clock. */
-  private early = new Map<number, Early>();
+  private earlyDeletes = new Map<number, Early>();
   private scopes = new ChangefeedScopes();
   private upstream = new Visible();
   private downstream = new Visible();
@@ -149,7 +149,7 @@ export class DownstreamEquality extends CheckBase {
   private readonly surveyed: KeyStatusTally<Status>;
   /** The keys that differ between the clusters because an operator made a changefeed skip changes. */
   private readonly leftBehind: KeyStatusTally<true>;
-  private readonly lacks = new Map<ChangefeedId, KeyStatusTally<Lack>>();
+  private readonly missingKeyTallies = new Map<ChangefeedId, KeyStatusTally<Lack>>();
   /**
    * The keys whose value had a TTL while it differed between the upstream and downstream clusters, ordered by the second in which the value
    * expires.
@@ -196,19 +196,24 @@ export class DownstreamEquality extends CheckBase {
     const scopes = this.scopes.all();
     return scopes.map((scope) => {
       const { changefeed } = scope;
-      const tally = this.lacks.get(changefeed) ?? new KeyStatusTally(this.keys);
-      this.lacks.set(changefeed, tally);
+      const tally = this.missingKeyTallies.get(changefeed) ?? new KeyStatusTally(this.keys);
+      this.missingKeyTallies.set(changefeed, tally);
       tally.update(this.inputs(), (key) =>
         this.differsAt(key, nowS) && this.holds(scope, key) && this.inScope(key, scopes)
           ? this.lackOf(scope, key)
           : null,
       );
       const [wrong, keys] = [tally.count('wrong'), tally.count('overtaken')];
-      const lacking = tally.count('on-its-way') + keys + wrong;
-      if (this.isTwoWay) return { changefeed, lacking, wrong: 0 };
+      const missingCount = tally.count('on-its-way') + keys + wrong;
+      if (this.isTwoWay) return { changefeed, lacking: missingCount, wrong: 0 };
       let oldest = Infinity;
       for (const key of tally.keysWith('overtaken')) oldest = Math.min(oldest, this.missedTs.get(key));
-      return { changefeed, lacking, wrong, ...(keys > 0 && { overtaken: { keys, oldestTs: oldest as Ts } }) };
+      return {
+        changefeed,
+        lacking: missingCount,
+        wrong,
+        ...(keys > 0 && { overtaken: { keys, oldestTs: oldest as Ts } }),
+      };
     });
   }
 
@@ -251,7 +256,7 @@ export class DownstreamEquality extends CheckBase {
     const copy = new DownstreamEquality(shared);
     copy.evaluations = this.evaluations;
     copy.ttlVersions = this.ttlVersions.clone();
-    copy.early = new Map(this.early);
+    copy.earlyDeletes = new Map(this.earlyDeletes);
     copy.scopes = this.scopes.clone();
     copy.upstream = this.upstream.clone();
     copy.downstream = this.downstream.clone();
@@ -288,13 +293,13 @@ export class DownstreamEquality extends CheckBase {
       this.recoveryWritten = true;
       // The sink writes a delete for a value that has already expired. That delete counts as a copy of the value.
       const expiring = write.value === null ? this.ttlVersions.find(write.key, write.sourceTs) : null;
-      const over = expiring !== null && isOver(expiring, at);
+      const isExpired = expiring !== null && isOver(expiring, at);
       if (
         this.downstream.write(
           key,
           write.ts,
-          over ? expiring.value : write.value,
-          over ? expiring.expireS : expireS,
+          isExpired ? expiring.value : write.value,
+          isExpired ? expiring.expireS : expireS,
         )
       ) {
         const replaced = this.carried.get(key);
@@ -302,8 +307,8 @@ export class DownstreamEquality extends CheckBase {
           this.overwritten.set(key, replaced);
         this.carried.set(key, write.sourceTs);
         this.missedTs.set(key, this.upstream.ts.get(key));
-        if (expiring === null || over) this.early.delete(key);
-        else this.early.set(key, { ts: write.ts, ...expiring });
+        if (expiring === null || isExpired) this.earlyDeletes.delete(key);
+        else this.earlyDeletes.set(key, { ts: write.ts, ...expiring });
       }
     }
     this.recount(key, before);
@@ -322,7 +327,7 @@ export class DownstreamEquality extends CheckBase {
   private touch(key: number): void {
     this.surveyed.touch(key);
     this.leftBehind.touch(key);
-    for (const tally of this.lacks.values()) tally.touch(key);
+    for (const tally of this.missingKeyTallies.values()) tally.touch(key);
   }
 
   /**
@@ -347,13 +352,14 @@ export class DownstreamEquality extends CheckBase {
   }
 
   private onCheckpoint({ changefeed, checkpoint }: EventOf<'changefeed.checkpoint'>): void {
-    if (checkpoint !== this.checkpoints.get(changefeed)) this.lacks.get(changefeed)?.touchCounted();
+    if (checkpoint !== this.checkpoints.get(changefeed))
+      this.missingKeyTallies.get(changefeed)?.touchCounted();
     this.checkpoints.set(changefeed, checkpoint);
   }
 
   private lackOf({ changefeed, startTs }: ChangefeedScope, key: number): Lack {
     const checkpoint = this.checkpoints.get(changefeed) ?? 0;
-    if (this.upstream.ts.get(key) <= checkpoint) return this.early.has(key) ? 'on-its-way' : 'wrong';
+    if (this.upstream.ts.get(key) <= checkpoint) return this.earlyDeletes.has(key) ? 'on-its-way' : 'wrong';
     const missedTs = this.missedTs.get(key);
     return missedTs > startTs && missedTs <= checkpoint ? 'overtaken' : 'on-its-way';
   }
@@ -372,9 +378,9 @@ export class DownstreamEquality extends CheckBase {
    * absent.
    */
   private forgive(at: number): void {
-    for (const [key, deleted] of this.early) {
+    for (const [key, deleted] of this.earlyDeletes) {
       if (!isOver(deleted, at)) continue;
-      this.early.delete(key);
+      this.earlyDeletes.delete(key);
       const before = this.status(key);
       this.downstream.write(key, deleted.ts, deleted.value, deleted.expireS);
       this.recount(key, before);

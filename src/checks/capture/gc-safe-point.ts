@@ -82,8 +82,11 @@ class GcSafePoint extends CheckBase {
 
   private onCommit({ cluster, key, ts }: EventOf<'txn.commit-proposed'>): void {
     const name = `${cluster} ${key}`;
-    const kept = this.safePoints[cluster] === TS_ZERO ? 1 : COMMITS_MAX;
-    this.commits.set(name, [...(this.commits.get(name) ?? []), ts].sort((a, b) => a - b).slice(-kept));
+    const commitsToKeep = this.safePoints[cluster] === TS_ZERO ? 1 : COMMITS_MAX;
+    this.commits.set(
+      name,
+      [...(this.commits.get(name) ?? []), ts].sort((a, b) => a - b).slice(-commitsToKeep),
+    );
   }
 
   private onCollected(
@@ -93,11 +96,19 @@ class GcSafePoint extends CheckBase {
   ): void {
     const { store, cluster, safePoint, keys, tss } = event;
     keys.forEach((key, i) => {
-      const needed = this.commits.get(`${cluster} ${key}`)?.findLast((ts) => ts <= safePoint);
-      if (needed === undefined) return;
+      const neededCommitTs = this.commits.get(`${cluster} ${key}`)?.findLast((ts) => ts <= safePoint);
+      if (neededCommitTs === undefined) return;
       this.evaluations++;
-      if (tss[i] === needed)
-        report(this.violation(record, 0, store, ['gc-safe-point.value-gone', store, key, needed, safePoint]));
+      if (tss[i] === neededCommitTs)
+        report(
+          this.violation(record, 0, store, [
+            'gc-safe-point.value-gone',
+            store,
+            key,
+            neededCommitTs,
+            safePoint,
+          ]),
+        );
     });
   }
 

@@ -200,12 +200,12 @@ class PointInTime extends CheckBase {
     if (changefeed === undefined) return;
     for (const job of this.writes.catalogue.jobs.filter((each) => this.replicated.job(changefeed.id, each))) {
       const name = `${changefeed.id} ${job.version}`;
-      const later = job.ts > claimedTs;
+      const isAfterClaim = job.ts > claimedTs;
       // A flashback rewrites the table of DDL jobs like any other table, which undoes the later jobs.
-      if (later && way === 'flashback') this.executed = this.executed.filter((each) => each !== name);
-      if (!later && (way !== 'redo' || job.ts < (this.logged.get(changefeed.id) ?? TS_ZERO))) continue;
+      if (isAfterClaim && way === 'flashback') this.executed = this.executed.filter((each) => each !== name);
+      if (!isAfterClaim && (way !== 'redo' || job.ts < (this.logged.get(changefeed.id) ?? TS_ZERO))) continue;
       this.evaluations++;
-      if (this.executed.includes(name) !== later) continue;
+      if (this.executed.includes(name) !== isAfterClaim) continue;
       const says = ['point-in-time.schema', claimedTs, ...ddlVerbAndTable(job), job.ts] as const;
       const table = (job.after ?? job.before)?.id ?? 0;
       report(this.violation(record, 0, 0, says, this.forfeited.secondWriterOf(recordKey(table, 0))));
@@ -251,11 +251,11 @@ class PointInTime extends CheckBase {
     where: Omit<FirstApplyOfWrite, 'store'>,
     report: ReportViolation,
   ): void {
-    const found = this.changefeeds.find(({ id }) => id === changefeed);
+    const plannedFeed = this.changefeeds.find(({ id }) => id === changefeed);
     // Compare only the keys that the changefeed replicates, and leave out tables that were dropped or truncated before `primaryTs`.
     const expected = keys.filter(
       (key) =>
-        (found === undefined || changefeedCoversChange(found, key, primaryTs, this.replicated)) &&
+        (plannedFeed === undefined || changefeedCoversChange(plannedFeed, key, primaryTs, this.replicated)) &&
         !this.writes.isLate(key, primaryTs),
     );
     this.evaluations += expected.length;

@@ -162,19 +162,19 @@ class RedoCoverage extends CheckBase {
       .map(({ version, ts }) => ({ key: ddlJobKey(version), ts }))
       .filter(({ key }) => !log.jobs.includes(key));
     log.jobsTs = log.resolved;
-    const lacking = [...passed.map(([, row]) => row), ...jobs].find(
+    const missingChange = [...passed.map(([, row]) => row), ...jobs].find(
       ({ key, ts }) =>
         ts > log.checkpoint &&
         !this.writes.isLate(key, ts) &&
         (isDdlJobKey(key) || changefeedCoversChange(log.changefeed, key, ts, this.replicated)),
     );
-    if (lacking !== undefined)
+    if (missingChange !== undefined)
       report(
         this.violation(record, 0, 0, [
           'redo-coverage.lacks',
           log.changefeed.id,
-          lacking.key,
-          lacking.ts,
+          missingChange.key,
+          missingChange.ts,
           resolved,
         ]),
       );

@@ -195,8 +195,9 @@ class ResolvedTsProgress extends CheckBase {
       }
       case 'cdc.initialized': {
         const name = nameOf(event);
-        const known = this.subscriptions.get(name);
-        if (known !== undefined) this.subscriptions.set(name, { ...known, risen: at, since: at });
+        const subscription = this.subscriptions.get(name);
+        if (subscription !== undefined)
+          this.subscriptions.set(name, { ...subscription, risen: at, since: at });
         return;
       }
       case 'cdc.resolved':
@@ -269,20 +270,20 @@ class ResolvedTsProgress extends CheckBase {
     const { store, regions, requestIds } = event;
     for (let i = 0; i < regions.length; i++) {
       const name = nameOf({ store, region: regions[i] as RegionId, requestId: requestIds[i] as number });
-      const known = this.subscriptions.get(name);
-      if (known === undefined) continue;
+      const subscription = this.subscriptions.get(name);
+      if (subscription === undefined) continue;
       this.evaluations++;
-      this.subscriptions.set(name, { ...known, risen: record.at, since: record.at });
+      this.subscriptions.set(name, { ...subscription, risen: record.at, since: record.at });
     }
     this.judgeOrphans(record, report);
   }
 
   private judgeOrphans(record: TraceRecord, report: ReportViolation): void {
     for (const [name, since] of this.orphans) {
-      const known = this.subscriptions.get(name);
-      if (known === undefined || !this.isCalm(known.store, since, record.at)) continue;
+      const subscription = this.subscriptions.get(name);
+      if (subscription === undefined || !this.isCalm(subscription.store, since, record.at)) continue;
       this.orphans.delete(name);
-      const { region, store, requestId } = known;
+      const { region, store, requestId } = subscription;
       const says = ['resolved-ts-progress.never-told', region, store, record.at - since, requestId] as const;
       report(this.violation(record, region, store, says));
     }
@@ -344,8 +345,8 @@ class ResolvedTsProgress extends CheckBase {
     // Only the Region of the lock's primary key can decide the transaction, so that Region must have had a leader for long enough.
     if (at - this.ledSince(lock.primary) <= this.shared.watchdogUs) return;
     this.reported.add(name);
-    const held = [region, lock.startTs, lock.key, store, at - lock.until] as const;
-    report(this.violation(record, region, store, ['resolved-ts-progress.dead-lock', ...held]));
+    const lockDetails = [region, lock.startTs, lock.key, store, at - lock.until] as const;
+    report(this.violation(record, region, store, ['resolved-ts-progress.dead-lock', ...lockDetails]));
   }
 
   private onProcess(

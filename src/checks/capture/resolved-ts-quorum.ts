@@ -43,7 +43,7 @@ interface Grant {
 class ResolvedTsQuorum extends CheckBase {
   private views = new Map<RegionId, ReadonlyMap<StoreId, RegionView>>();
   /** By Region, then store: the last time at which a majority regarded that store as leader. */
-  private agreed = new Map<RegionId, ReadonlyMap<StoreId, SimTime>>();
+  private lastQuorumAt = new Map<RegionId, ReadonlyMap<StoreId, SimTime>>();
   /** The recent timestamp grants of the upstream PD, in ascending order. */
   private grants: readonly Grant[] = [];
 
@@ -84,7 +84,7 @@ class ResolvedTsQuorum extends CheckBase {
     const copy = new ResolvedTsQuorum();
     copy.evaluations = this.evaluations;
     copy.views = new Map(this.views);
-    copy.agreed = new Map(this.agreed);
+    copy.lastQuorumAt = new Map(this.lastQuorumAt);
     copy.grants = this.grants;
     return copy;
   }
@@ -103,7 +103,7 @@ class ResolvedTsQuorum extends CheckBase {
     // Before recording the change, note the time for each leader that a majority still followed until now.
     for (const [candidate, view] of before) {
       if (!view.leader || !hasMajority(before, candidate)) continue;
-      this.agreed.set(region, new Map([...(this.agreed.get(region) ?? [])]).set(candidate, at));
+      this.lastQuorumAt.set(region, new Map([...(this.lastQuorumAt.get(region) ?? [])]).set(candidate, at));
     }
     this.views.set(region, new Map(before).set(store, { ...(before.get(store) ?? UNKNOWN), ...changes }));
   }
@@ -118,7 +118,7 @@ class ResolvedTsQuorum extends CheckBase {
       if (views.get(store)?.stores.length === 0) continue;
       this.evaluations++;
       if (hasMajority(views, store)) continue;
-      const agreedAt = this.agreed.get(region)?.get(store) ?? -1;
+      const agreedAt = this.lastQuorumAt.get(region)?.get(store) ?? -1;
       if (agreedAt >= grantedAt) continue;
       const moments = [grantedAt, agreedAt] as const;
       const says = ['resolved-ts-quorum.no-majority', region, store, ts, ...moments] as const;
@@ -144,15 +144,15 @@ class ResolvedTsQuorum extends CheckBase {
  * accepted, which is less than the store itself must require.
  */
 function hasMajority(views: ReadonlyMap<StoreId, RegionView>, store: StoreId): boolean {
-  const own = views.get(store);
-  if (own === undefined || !own.leader) return false;
+  const storeView = views.get(store);
+  if (storeView === undefined || !storeView.leader) return false;
   let agreeing = 0;
-  for (const member of own.stores) {
+  for (const member of storeView.stores) {
     const view = views.get(member);
-    if (view === undefined || view.term !== own.term || view.lead !== own.peer) continue;
-    if (view.confVer === own.confVer && view.version === own.version) agreeing++;
+    if (view === undefined || view.term !== storeView.term || view.lead !== storeView.peer) continue;
+    if (view.confVer === storeView.confVer && view.version === storeView.version) agreeing++;
   }
-  return agreeing * 2 >= own.stores.length && agreeing > 0;
+  return agreeing * 2 >= storeView.stores.length && agreeing > 0;
 }
 
 /** Appends a grant without mutating the list, which clones of the check share. Drops the older half once the list has 4,096 grants. */

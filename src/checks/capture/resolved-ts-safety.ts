@@ -72,7 +72,7 @@ class ResolvedTsSafety extends CheckBase {
   /** The subscriptions by store, then by `region/request`. */
   private subscriptions = new Map<StoreId, Map<string, Subscription>>();
   /** Writes that another store has applied and their proposer has not yet: by Region, then log index. */
-  private behind = new Map<RegionId, Map<number, readonly WriteProposal[]>>();
+  private unappliedWrites = new Map<RegionId, Map<number, readonly WriteProposal[]>>();
 
   constructor({ writes }: SharedCheckState) {
     super(INFO, writes);
@@ -120,8 +120,8 @@ class ResolvedTsSafety extends CheckBase {
       case 'cdc.error': {
         const subscriptions = nested(this.subscriptions, event.store);
         const name = nameOf(event.region, event.requestId);
-        const known = subscriptions.get(name);
-        if (known !== undefined) subscriptions.set(name, { ...known, state: 'ended' });
+        const subscription = subscriptions.get(name);
+        if (subscription !== undefined) subscriptions.set(name, { ...subscription, state: 'ended' });
         return;
       }
     }
@@ -134,7 +134,7 @@ class ResolvedTsSafety extends CheckBase {
     for (const [store, claims] of this.claimsOf) copy.claimsOf.set(store, claims.clone());
     for (const [store, locals] of this.locals) copy.locals.set(store, new Map(locals));
     for (const [store, list] of this.subscriptions) copy.subscriptions.set(store, new Map(list));
-    for (const [region, list] of this.behind) copy.behind.set(region, new Map(list));
+    for (const [region, list] of this.unappliedWrites) copy.unappliedWrites.set(region, new Map(list));
     return copy;
   }
 
@@ -143,7 +143,7 @@ class ResolvedTsSafety extends CheckBase {
   private onEffective(write: WriteProposal, applied: FirstApplyOfWrite, report: ReportViolation): void {
     if (write.cluster !== 'upstream') return;
     if (applied.store !== write.store) {
-      const list = nested(this.behind, write.region);
+      const list = nested(this.unappliedWrites, write.region);
       list.set(write.index, [...(list.get(write.index) ?? []), write]);
     }
     this.judge(this.claims, write, applied, applied.store, report);
@@ -154,19 +154,19 @@ class ResolvedTsSafety extends CheckBase {
     record: TraceRecord,
     report: ReportViolation,
   ): void {
-    const list = this.behind.get(event.region);
+    const list = this.unappliedWrites.get(event.region);
     if (list === undefined || list.size === 0) return;
     const end = event.from + event.terms.length - 1;
     for (const [index, writes] of [...list]) {
       if (index < event.from || index > end) continue;
-      const left: WriteProposal[] = [];
+      const remainingWrites: WriteProposal[] = [];
       for (const write of writes) {
         const claims = this.claimsOf.get(event.store);
-        if (write.store !== event.store) left.push(write);
+        if (write.store !== event.store) remainingWrites.push(write);
         else if (claims !== undefined) this.judge(claims, write, record, event.store, report);
       }
-      if (left.length === 0) list.delete(index);
-      else list.set(index, left);
+      if (remainingWrites.length === 0) list.delete(index);
+      else list.set(index, remainingWrites);
     }
   }
 
@@ -181,21 +181,21 @@ class ResolvedTsSafety extends CheckBase {
     if (claim === null) return;
     this.evaluations++;
     if (write.ts > claim.ts) return;
-    const late = [write.region, write.key, write.ts, store] as const;
+    const lateWriteDetails = [write.region, write.key, write.ts, store] as const;
     const promise = [claim.store, claim.ts, claim.region, claim.at] as const;
-    const says = ['resolved-ts-safety.late-write', ...late, ...promise] as const;
+    const says = ['resolved-ts-safety.late-write', ...lateWriteDetails, ...promise] as const;
     report(this.violation(where, write.region, claim.store, says));
   }
 
   /** Stops waiting for a store to apply its own proposals up to index `upTo`, after a snapshot, a restart or the peer's removal. */
   private dropBehind(region: RegionId, store: StoreId, upTo: number): void {
-    const list = this.behind.get(region);
+    const list = this.unappliedWrites.get(region);
     if (list === undefined) return;
     for (const [index, writes] of [...list]) {
       if (index > upTo) continue;
-      const left = writes.filter((write) => write.store !== store);
-      if (left.length === 0) list.delete(index);
-      else list.set(index, left);
+      const remainingWrites = writes.filter((write) => write.store !== store);
+      if (remainingWrites.length === 0) list.delete(index);
+      else list.set(index, remainingWrites);
     }
   }
 
@@ -217,15 +217,15 @@ class ResolvedTsSafety extends CheckBase {
   ): void {
     const subscriptions = nested(this.subscriptions, event.store);
     const name = nameOf(event.region, event.requestId);
-    const known = subscriptions.get(name);
+    const subscription = subscriptions.get(name);
     this.evaluations++;
-    if (known?.state === 'scanning') {
-      subscriptions.set(name, { ...known, state: 'normal' });
+    if (subscription?.state === 'scanning') {
+      subscriptions.set(name, { ...subscription, state: 'normal' });
       return;
     }
     const { region, store, requestId } = event;
-    const past = known?.state === 'ended' ? 'subscription.ended' : 'subscription.initialized';
-    const state: SubscriptionState = [known === undefined ? 'subscription.unknown' : past];
+    const past = subscription?.state === 'ended' ? 'subscription.ended' : 'subscription.initialized';
+    const state: SubscriptionState = [subscription === undefined ? 'subscription.unknown' : past];
     const says = ['resolved-ts-safety.initialized', region, store, requestId, state] as const;
     report(this.violation(record, region, store, says));
   }
@@ -237,36 +237,39 @@ class ResolvedTsSafety extends CheckBase {
     for (let i = 0; i < regions.length; i++) {
       const region = regions[i] as RegionId;
       const name = nameOf(region, requestIds[i] as number);
-      const known = subscriptions.get(name);
+      const subscription = subscriptions.get(name);
       this.evaluations++;
-      const state = stateAgainst(known, ts);
+      const state = stateAgainst(subscription, ts);
       if (state !== null) {
-        const what = [region, store, ts, requestIds[i] as number, state] as const;
-        report(this.violation(record, region, store, ['resolved-ts-safety.published', ...what]));
+        const details = [region, store, ts, requestIds[i] as number, state] as const;
+        report(this.violation(record, region, store, ['resolved-ts-safety.published', ...details]));
       }
-      if (known !== undefined && ts > known.resolved) subscriptions.set(name, { ...known, resolved: ts });
-      const range = known === undefined ? (locals?.get(region) ?? null) : known.range;
+      if (subscription !== undefined && ts > subscription.resolved)
+        subscriptions.set(name, { ...subscription, resolved: ts });
+      const range = subscription === undefined ? (locals?.get(region) ?? null) : subscription.range;
       // The timestamps of the downstream cluster say nothing about upstream writes.
       if (range === null || clusterOf(record.by) === 'recovery') continue;
       const claim: Claim = { ts, store, region, at: record.at };
       this.claims.raise(range.startKey, range.endKey, claim, stronger);
-      let own = this.claimsOf.get(store);
-      if (own === undefined) {
-        own = new RangeMap();
-        this.claimsOf.set(store, own);
+      let storeClaims = this.claimsOf.get(store);
+      if (storeClaims === undefined) {
+        storeClaims = new RangeMap();
+        this.claimsOf.set(store, storeClaims);
       }
-      own.raise(range.startKey, range.endKey, claim, stronger);
+      storeClaims.raise(range.startKey, range.endKey, claim, stronger);
     }
   }
 
   private onSent(event: EventOf<'cdc.sent'>, record: TraceRecord, report: ReportViolation): void {
-    const known = this.subscriptions.get(event.store)?.get(nameOf(event.region, event.requestId));
-    if (known === undefined) return;
+    const subscription = this.subscriptions.get(event.store)?.get(nameOf(event.region, event.requestId));
+    if (subscription === undefined) return;
     this.evaluations++;
-    if (known.state !== 'ended' && event.ts > known.resolved) return;
+    if (subscription.state !== 'ended' && event.ts > subscription.resolved) return;
     const { region, store, key, ts, requestId } = event;
     const state: SubscriptionState =
-      known.state === 'ended' ? ['subscription.ended'] : ['subscription.resolved', known.resolved];
+      subscription.state === 'ended'
+        ? ['subscription.ended']
+        : ['subscription.resolved', subscription.resolved];
     const says = ['resolved-ts-safety.sent', region, store, key, ts, requestId, state] as const;
     report(this.violation(record, region, store, says));
   }

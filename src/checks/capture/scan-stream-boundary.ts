@@ -76,7 +76,7 @@ class SnapshotCut extends CheckBase {
   private ofRegion = new Map<RegionId, readonly string[]>();
 
   /** True if writes of both clusters are tracked, because a recovery tool may subscribe to the downstream cluster too. */
-  private readonly both: boolean;
+  private readonly tracksBothClusters: boolean;
 
   constructor({ rows, writes, hasPoints }: SharedCheckState) {
     super(INFO, writes);
@@ -85,7 +85,7 @@ class SnapshotCut extends CheckBase {
       forgotten: recent.forgotten,
     }));
     this.writes = writes;
-    this.both = hasPoints;
+    this.tracksBothClusters = hasPoints;
   }
 
   observe(record: CheckedRecord<typeof INFO>, report: ReportViolation): void {
@@ -138,7 +138,7 @@ class SnapshotCut extends CheckBase {
   }
 
   private onEffective(write: WriteProposal): void {
-    if (write.cluster !== 'upstream' && !this.both) return;
+    if (write.cluster !== 'upstream' && !this.tracksBothClusters) return;
     const { region, index, key, ts } = write;
     const entry: Write = { index, key, ts, marked: 'source' in write };
     let recent = this.recent.get(region);
@@ -149,41 +149,43 @@ class SnapshotCut extends CheckBase {
     }
     recent.writes.push(entry);
     for (const name of this.ofRegion.get(region) ?? []) {
-      const known = this.subscriptions.get(name);
-      if (known === undefined || known.cut < 0 || index <= known.cut) continue;
-      if (wants(known, entry)) known.expected.push(entry);
+      const subscription = this.subscriptions.get(name);
+      if (subscription === undefined || subscription.cut < 0 || index <= subscription.cut) continue;
+      if (wants(subscription, entry)) subscription.expected.push(entry);
     }
   }
 
   private onCut(event: EventOf<'cdc.snapshot-taken'>): void {
     const name = nameOf(event);
-    const known = this.subscriptions.get(name);
-    if (known === undefined) return;
+    const subscription = this.subscriptions.get(name);
+    if (subscription === undefined) return;
     const { writes, forgotten } = this.recent.get(event.region) ?? NOTHING;
     // Another store may already have applied entries beyond this store's snapshot.
-    const expected = writes.filter((write) => write.index > event.index && wants(known, write));
+    const expected = writes.filter((write) => write.index > event.index && wants(subscription, write));
     const partial = event.index < forgotten;
-    this.subscriptions.set(name, { ...known, cut: event.index, partial, expected });
+    this.subscriptions.set(name, { ...subscription, cut: event.index, partial, expected });
   }
 
   private onDelta(event: EventOf<'cdc.sent'>, record: TraceRecord, report: ReportViolation): void {
     const name = nameOf(event);
-    const known = this.subscriptions.get(name);
-    if (known === undefined) return;
+    const subscription = this.subscriptions.get(name);
+    if (subscription === undefined) return;
     this.evaluations++;
-    const index = known.expected.findIndex((write) => write.ts === event.ts && write.key === event.key);
+    const index = subscription.expected.findIndex(
+      (write) => write.ts === event.ts && write.key === event.key,
+    );
     if (index !== 0) {
-      const skipped = known.expected[0];
+      const skipped = subscription.expected[0];
       const { region, requestId, store, key, ts } = event;
       const sent = [region, requestId, store, key, ts] as const;
-      const unexpected = known.cut < 0 ? 'snapshot-cut.before-snapshot' : 'snapshot-cut.sent-again';
+      const unexpected = subscription.cut < 0 ? 'snapshot-cut.before-snapshot' : 'snapshot-cut.sent-again';
       const says: ViolationStatement =
         index > 0 && skipped !== undefined
           ? ['snapshot-cut.out-of-order', ...sent, skipped.key, skipped.ts]
           : [unexpected, ...sent];
-      if (index > 0 || !known.partial) report(this.violation(record, region, store, says));
+      if (index > 0 || !subscription.partial) report(this.violation(record, region, store, says));
     }
-    known.expected.splice(0, index + 1);
+    subscription.expected.splice(0, index + 1);
   }
 
   private onResolved(event: EventOf<'cdc.resolved'>, record: TraceRecord, report: ReportViolation): void {
@@ -204,12 +206,12 @@ class SnapshotCut extends CheckBase {
   }
 
   private end(name: string): void {
-    const known = this.subscriptions.get(name);
-    if (known === undefined) return;
+    const subscription = this.subscriptions.get(name);
+    if (subscription === undefined) return;
     this.subscriptions.delete(name);
-    const left = (this.ofRegion.get(known.region) ?? []).filter((each) => each !== name);
-    if (left.length === 0) this.ofRegion.delete(known.region);
-    else this.ofRegion.set(known.region, left);
+    const remainingNames = (this.ofRegion.get(subscription.region) ?? []).filter((each) => each !== name);
+    if (remainingNames.length === 0) this.ofRegion.delete(subscription.region);
+    else this.ofRegion.set(subscription.region, remainingNames);
   }
 }
 

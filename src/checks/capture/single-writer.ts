@@ -90,8 +90,8 @@ class SingleWriter extends CheckBase {
     }
     this.evaluations++;
     if (turn === writer.turn) return;
-    const late = [capture, write.key, write.sourceTs, span] as const;
-    const says = ['single-writer.former-holder', ...late, writer.capture, writer.since] as const;
+    const lateWriteDetails = [capture, write.key, write.sourceTs, span] as const;
+    const says = ['single-writer.former-holder', ...lateWriteDetails, writer.capture, writer.since] as const;
     report(this.violation(applied, write.region, write.store, says));
   }
 

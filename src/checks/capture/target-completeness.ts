@@ -114,7 +114,7 @@ class TargetCompleteness extends CheckBase {
    * By target, what a changefeed had not delivered when it was removed or pointed elsewhere. A successor that starts later skips those
    * changes.
    */
-  private left = new Map<string, ExpectedChanges>();
+  private undeliveredByTarget = new Map<string, ExpectedChanges>();
   /** By request id, the changefeeds that subscribed with it. Each capture numbers its own requests. */
   private changefeeds = new Map<number, readonly ChangefeedId[]>();
   private readonly writes: AppliedWriteTracker;
@@ -232,7 +232,8 @@ class TargetCompleteness extends CheckBase {
     const copy = new TargetCompleteness(shared);
     copy.evaluations = this.evaluations;
     for (const [id, expected] of this.expectedChanges) copy.expectedChanges.set(id, expected.clone());
-    for (const [target, expected] of this.left) copy.left.set(target, expected.clone());
+    for (const [target, expected] of this.undeliveredByTarget)
+      copy.undeliveredByTarget.set(target, expected.clone());
     copy.changefeeds = new Map(this.changefeeds);
     copy.newest = this.newest.clone();
     return copy;
@@ -244,14 +245,14 @@ class TargetCompleteness extends CheckBase {
     tally.update([range?.startKey, range?.endKey, startTs, scanned, ...this.replicated.inputs], (id) => {
       const key = this.keys.keyOf(id);
       const newest = this.newest.get(id);
-      const there = shown.get(id);
+      const targetTs = shown.get(id);
       if (range === null || startTs === null || newest === 0) return null;
       if ((tablesOnly && !isRowKey(key)) || this.writes.isLate(key, Infinity)) return null;
       if (Math.abs(newest) <= startTs && !scanned.has(key)) return null;
       if (!this.holds(changefeed, range, key, Math.abs(newest))) return null;
-      if (newest < 0) return there > 0 && there < -newest ? 'extra' : null;
-      if (there === 0) return 'missing';
-      return there < newest ? 'stale' : 'equal';
+      if (newest < 0) return targetTs > 0 && targetTs < -newest ? 'extra' : null;
+      if (targetTs === 0) return 'missing';
+      return targetTs < newest ? 'stale' : 'equal';
     });
     return keyComparisonOf((status) => tally.count(status));
   }
@@ -272,10 +273,10 @@ class TargetCompleteness extends CheckBase {
       this.keys,
     );
     this.expectedChanges.set(changefeed, expected);
-    const before = this.left.get(sinkTargetOf(sink));
+    const before = this.undeliveredByTarget.get(sinkTargetOf(sink));
     if (before === undefined || before.range === null) return;
     const { range } = before;
-    this.left.delete(sinkTargetOf(sink));
+    this.undeliveredByTarget.delete(sinkTargetOf(sink));
     expected.expected = before.expected.filter(
       ({ key }) => rangeContains(range, encodeRawKey(key)) && (!expected.tablesOnly || isRowKey(key)),
     );
@@ -286,7 +287,7 @@ class TargetCompleteness extends CheckBase {
 
   private end(changefeed: ChangefeedId): void {
     const expected = this.expectedChanges.get(changefeed);
-    if (expected !== undefined) this.left.set(sinkTargetOf(expected.sink), expected);
+    if (expected !== undefined) this.undeliveredByTarget.set(sinkTargetOf(expected.sink), expected);
     this.expectedChanges.delete(changefeed);
   }
 
@@ -316,7 +317,7 @@ class TargetCompleteness extends CheckBase {
     if (ts >= Math.abs(this.newest.get(id))) this.newest.set(id, value === null ? 0 - ts : ts);
     this.rows.touch(id);
     for (const { tally } of this.expectedChanges.values()) tally.touch(id);
-    for (const expectedChanges of [this.expectedChanges, this.left])
+    for (const expectedChanges of [this.expectedChanges, this.undeliveredByTarget])
       for (const expected of expectedChanges.values())
         if (!expected.tablesOnly || isRowKey(key)) expected.expected.push({ key, ts });
   }
@@ -357,18 +358,18 @@ class TargetCompleteness extends CheckBase {
     const { range, startTs, firstStartTs, there, skipped } = expected;
     if (range === null || startTs === null || firstStartTs === null) return;
     const cause = this.forfeited.newest('skip', changefeed)?.cause;
-    const lost = due.filter(
+    const lostChanges = due.filter(
       ({ key, ts }) =>
         ts > firstStartTs &&
         ts <= startTs &&
         there.get(key)?.includes(ts) !== true &&
         this.holds(changefeed, range, key, ts),
     );
-    if (cause === undefined || lost.length === 0) return;
-    const keys = new Set([...(skipped?.keys ?? []), ...lost.map(({ key }) => key)]);
+    if (cause === undefined || lostChanges.length === 0) return;
+    const keys = new Set([...(skipped?.keys ?? []), ...lostChanges.map(({ key }) => key)]);
     expected.skipped = {
       cause,
-      changes: (skipped?.changes ?? 0) + lost.length,
+      changes: (skipped?.changes ?? 0) + lostChanges.length,
       keys,
       named: firstKeysSorted(keys),
     };
@@ -381,32 +382,34 @@ class TargetCompleteness extends CheckBase {
   ): void {
     const expected = this.expectedChanges.get(changefeed);
     if (expected === undefined) return;
-    const due = expected.expected.filter(({ key, ts }) => ts <= checkpoint && !this.writes.isLate(key, ts));
-    if (due.length === 0) return;
+    const dueChanges = expected.expected.filter(
+      ({ key, ts }) => ts <= checkpoint && !this.writes.isLate(key, ts),
+    );
+    if (dueChanges.length === 0) return;
     expected.expected = expected.expected.filter(({ ts }) => ts > checkpoint);
-    this.countSkipped(changefeed, expected, due);
-    const lacking: ExpectedChanges['expected'] = [];
-    for (const { key, ts } of due) {
+    this.countSkipped(changefeed, expected, dueChanges);
+    const missingChanges: ExpectedChanges['expected'] = [];
+    for (const { key, ts } of dueChanges) {
       const { range, startTs } = expected;
-      const mine =
+      const isInScope =
         range !== null && startTs !== null && ts > startTs && this.holds(changefeed, range, key, ts);
-      if (!mine) continue;
+      if (!isInScope) continue;
       if (ts < (expected.scanned.get(key) ?? 0)) {
         if (expected.shown.get(this.keys.idOf(key)) < ts && !expected.overtaken.has(key))
           expected.overtaken.set(key, ts);
         continue;
       }
       this.evaluations++;
-      const there = expected.there.get(key) ?? [];
-      if (!there.includes(ts)) lacking.push({ key, ts });
+      const deliveredTss = expected.there.get(key) ?? [];
+      if (!deliveredTss.includes(ts)) missingChanges.push({ key, ts });
     }
     // Forget the delivered versions at or below the checkpoint: only later ones will be looked up again.
     for (const [key, tss] of expected.there) {
-      const left = tss.filter((ts) => ts > checkpoint);
-      if (left.length === 0) expected.there.delete(key);
-      else if (left.length < tss.length) expected.there.set(key, left);
+      const remainingTss = tss.filter((ts) => ts > checkpoint);
+      if (remainingTss.length === 0) expected.there.delete(key);
+      else if (remainingTss.length < tss.length) expected.there.set(key, remainingTss);
     }
-    for (const { cause, wrong } of this.forfeited.splitByCause(this.id, lacking)) {
+    for (const { cause, wrong } of this.forfeited.splitByCause(this.id, missingChanges)) {
       const [{ key, ts }] = wrong;
       const says = ['target-completeness.lacks', changefeed, checkpoint, key, ts, wrong.length - 1] as const;
       report(this.violation(record, 0, 0, says, cause));

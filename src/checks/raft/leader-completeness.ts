@@ -166,8 +166,14 @@ class LeaderCompleteness extends CheckBase {
       const missing = firstMissing(this.logs.of(event.region, leader.store), run);
       if (missing === 0) continue;
       const entry = [missing, run.term, committedIn] as const;
-      const who = [leader.store, leader.term] as const;
-      const says = ['leader-completeness.leader-misses', event.region, store, ...entry, ...who] as const;
+      const leaderAndTerm = [leader.store, leader.term] as const;
+      const says = [
+        'leader-completeness.leader-misses',
+        event.region,
+        store,
+        ...entry,
+        ...leaderAndTerm,
+      ] as const;
       report(this.violation(record, event.region, leader.store, says));
     }
   }

@@ -111,12 +111,12 @@ class LogMatching extends CheckBase {
     for (let i = 0; i < terms.length; i++) {
       const term = terms[i] as number;
       const entry: Entry = { term, digest: (digests[i] as number) | 0, before };
-      const known = this.compare(event.region, from + i, entry);
-      if (known !== null) {
+      const knownEntry = this.compare(event.region, from + i, entry);
+      if (knownEntry !== null) {
         const where = [event.region, store, from + i, term] as const;
         const says: ViolationStatement =
-          known.digest === entry.digest
-            ? ['log-matching.other-past', ...where, before, known.before]
+          knownEntry.digest === entry.digest
+            ? ['log-matching.other-past', ...where, before, knownEntry.before]
             : ['log-matching.other-command', ...where];
         report(this.violation(record, event.region, store, says));
       }
@@ -132,25 +132,26 @@ class LogMatching extends CheckBase {
       newest.set(index, entry.term, entry.digest, entry.before);
       return null;
     }
-    let known: Entry | undefined;
+    let knownEntry: Entry | undefined;
     if (term === entry.term) {
-      known = { term, digest: newest.get(index, 1), before: newest.get(index, 2) };
-      if (known.before === 0 && entry.before !== 0) newest.set(index, term, known.digest, entry.before);
+      knownEntry = { term, digest: newest.get(index, 1), before: newest.get(index, 2) };
+      if (knownEntry.before === 0 && entry.before !== 0)
+        newest.set(index, term, knownEntry.digest, entry.before);
     } else {
       const others = this.others.get(region) ?? this.others.set(region, new Map());
       const list = others.get(index) ?? [];
-      known = list.find((other) => other.term === entry.term);
-      if (known === undefined && entry.term > term) {
+      knownEntry = list.find((other) => other.term === entry.term);
+      if (knownEntry === undefined && entry.term > term) {
         others.set(index, [...list, { term, digest: newest.get(index, 1), before: newest.get(index, 2) }]);
         newest.set(index, entry.term, entry.digest, entry.before);
-      } else if (known === undefined) {
+      } else if (knownEntry === undefined) {
         others.set(index, [...list, entry]);
       }
     }
-    if (known === undefined) return null;
+    if (knownEntry === undefined) return null;
     this.evaluations++;
-    const samePast = known.before === 0 || entry.before === 0 || known.before === entry.before;
-    return known.digest === entry.digest && samePast ? null : known;
+    const samePast = knownEntry.before === 0 || entry.before === 0 || knownEntry.before === entry.before;
+    return knownEntry.digest === entry.digest && samePast ? null : knownEntry;
   }
 }
 

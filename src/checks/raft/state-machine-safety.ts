@@ -90,19 +90,19 @@ class StateMachineSafety extends CheckBase {
       const term = terms[i] as number;
       const digest = (digests[i] as number) | 0;
       const index = from + i;
-      const known = entries.get(index, 0);
-      if (known === 0) {
+      const knownTerm = entries.get(index, 0);
+      if (knownTerm === 0) {
         entries.set(index, term, digest, store);
         continue;
       }
       this.evaluations++;
-      if (known === term && entries.get(index, 1) === digest) continue;
+      if (knownTerm === term && entries.get(index, 1) === digest) continue;
       const other = entries.get(index, 2);
       const entry = [event.region, store, index] as const;
       const says: ViolationStatement =
         other === store
           ? ['state-machine-safety.other-than-before', ...entry]
-          : ['state-machine-safety.other-command', ...entry, term, other, known];
+          : ['state-machine-safety.other-command', ...entry, term, other, knownTerm];
       report(this.violation(record, event.region, store, says));
     }
     this.applied.set(event.region, store, from + terms.length - 1);
@@ -124,11 +124,11 @@ class StateMachineSafety extends CheckBase {
         report(this.violation(record, event.region, store, says));
       }
     }
-    const known = entries.get(index, 0);
-    if (known === 0) return;
+    const knownTerm = entries.get(index, 0);
+    if (knownTerm === 0) return;
     this.evaluations++;
-    if (known !== term) {
-      const entry = [event.region, store, index, term, known] as const;
+    if (knownTerm !== term) {
+      const entry = [event.region, store, index, term, knownTerm] as const;
       report(
         this.violation(record, event.region, store, [
           'state-machine-safety.snapshot-of-other-term',

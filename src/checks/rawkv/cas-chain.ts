@@ -37,7 +37,7 @@ interface Link {
 class CasChain extends CheckBase {
   private readonly keys: KeyIdTable;
   private readonly writes: AppliedWriteTracker;
-  private begun = new Map<number, Swap>();
+  private swapsInFlight = new Map<number, Swap>();
   /** The newest swap of each key. A map is enough, because few keys are swapped. */
   private links = new Map<number, Link>();
 
@@ -54,20 +54,20 @@ class CasChain extends CheckBase {
     const { event } = record;
     if (event.kind === 'client.invoked' && event.op === 'cas') this.onBegan(event);
     else if (event.kind === 'client.acked' && event.op === 'cas' && event.ts === 0)
-      this.begun.delete(event.request);
-    else if (event.kind === 'client.failed') this.begun.delete(event.request);
+      this.swapsInFlight.delete(event.request);
+    else if (event.kind === 'client.failed') this.swapsInFlight.delete(event.request);
   }
 
   clone(shared: SharedCheckState): CasChain {
     const copy = new CasChain(shared);
     copy.evaluations = this.evaluations;
-    copy.begun = new Map(this.begun);
+    copy.swapsInFlight = new Map(this.swapsInFlight);
     copy.links = new Map(this.links);
     return copy;
   }
 
   private onBegan(event: EventOf<'client.invoked'>): void {
-    this.begun.set(event.request, { expected: event.expected ?? null, value: event.value });
+    this.swapsInFlight.set(event.request, { expected: event.expected ?? null, value: event.value });
     const key = this.keys.idOf(event.key);
     if (!this.links.has(key)) this.links.set(key, { ts: 0, value: null, mixed: false });
   }
@@ -75,14 +75,14 @@ class CasChain extends CheckBase {
   private onEffective(write: WriteProposal, applied: FirstApplyOfWrite, report: ReportViolation): void {
     const key = this.keys.idOf(write.key);
     const link = this.links.get(key);
-    const swap = this.begun.get(write.request);
+    const swap = this.swapsInFlight.get(write.request);
     if (swap === undefined) {
       // A plain write is tracked only once a compare-and-swap of the key has begun, so the value that a key's first swap expects is not
       // checked.
       if (link !== undefined) this.links.set(key, { ts: write.ts, value: write.value, mixed: true });
       return;
     }
-    this.begun.delete(write.request);
+    this.swapsInFlight.delete(write.request);
     if (link === undefined) return;
     this.links.set(key, { ts: write.ts, value: swap.value, mixed: link.mixed });
     if (link.mixed) return;

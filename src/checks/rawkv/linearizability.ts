@@ -56,7 +56,7 @@ interface Begun {
 class Linearizability extends CheckBase {
   private readonly keys: KeyIdTable;
   private registers = new CopyOnWriteList<RegisterState>();
-  private begun = new InFlightMap<number, Begun>();
+  private operationsInFlight = new InFlightMap<number, Begun>();
   /**
    * Counts the extra operations that represent lost write attempts and TTL expiries, and are never answered. Their ids are negative, so
    * they cannot clash with request ids.
@@ -100,7 +100,7 @@ class Linearizability extends CheckBase {
         // A write with an unknown outcome may still take effect, so it stays pending in the key's linearizability model. But no answer is
         // expected any more.
         if (event.op === 'get') this.onFailed(event);
-        else this.begun.delete(event.request);
+        else this.operationsInFlight.delete(event.request);
         return;
     }
   }
@@ -122,7 +122,7 @@ class Linearizability extends CheckBase {
     const copy = new Linearizability(this.keys);
     copy.evaluations = this.evaluations;
     copy.registers = this.registers.clone();
-    copy.begun = new InFlightMap(this.begun);
+    copy.operationsInFlight = new InFlightMap(this.operationsInFlight);
     copy.ghosts = this.ghosts;
     copy.givenUp = this.givenUp;
     copy.unjudged = this.unjudged;
@@ -139,7 +139,7 @@ class Linearizability extends CheckBase {
       expected: numberOf(event.expected ?? null),
     };
     const carrier = event.batch ?? event.request;
-    this.begun.set(event.request, { key, operation, shown: event.value, carrier });
+    this.operationsInFlight.set(event.request, { key, operation, shown: event.value, carrier });
     this.registers.set(key, beginOperation(this.registers.get(key) ?? EMPTY_REGISTER, operation));
   }
 
@@ -149,13 +149,13 @@ class Linearizability extends CheckBase {
    */
   private onRetried(event: EventOf<'client.retried'>): void {
     if (!isUndetermined(event.error)) return;
-    for (const begun of [...this.begun.values()]) {
-      const { key, operation, carrier } = begun;
+    for (const pendingOperation of [...this.operationsInFlight.values()]) {
+      const { key, operation, carrier } = pendingOperation;
       // Skip reads and compare-and-swaps. A retried swap must not take effect twice: its answer says whether it swapped, however often it
       // was sent.
       if (carrier !== event.request || operation.op === 'get' || operation.op === 'cas') continue;
-      const ghost = begun.ghost ?? -++this.ghosts;
-      this.begun.set(operation.id, { ...begun, ghost });
+      const ghost = pendingOperation.ghost ?? -++this.ghosts;
+      this.operationsInFlight.set(operation.id, { ...pendingOperation, ghost });
       this.registers.set(
         key,
         addLostWriteAttempt(this.registers.get(key) ?? EMPTY_REGISTER, { ...operation, id: ghost }),
@@ -182,10 +182,10 @@ class Linearizability extends CheckBase {
   }
 
   private onAcked(event: EventOf<'client.acked'>, record: TraceRecord, report: ReportViolation): void {
-    const begun = this.begun.get(event.request);
-    if (begun === undefined) return;
-    this.begun.delete(event.request);
-    const register = this.registers.get(begun.key) ?? EMPTY_REGISTER;
+    const pendingOperation = this.operationsInFlight.get(event.request);
+    if (pendingOperation === undefined) return;
+    this.operationsInFlight.delete(event.request);
+    const register = this.registers.get(pendingOperation.key) ?? EMPTY_REGISTER;
     if (register.givenUp) {
       this.onUnjudged(event.key);
       return;
@@ -197,17 +197,23 @@ class Linearizability extends CheckBase {
     if (!register.open.some((other) => other.id === event.request)) {
       // The operation began before a violation reset the register, so its answer is accepted unchecked.
       if (event.op !== 'get')
-        this.registers.set(begun.key, resetRegisterAfterViolation(register, begun.operation, outcome));
+        this.registers.set(
+          pendingOperation.key,
+          resetRegisterAfterViolation(register, pendingOperation.operation, outcome),
+        );
       return;
     }
-    const next = completeOperation(register, begun.operation, outcome);
-    this.registers.set(begun.key, next);
+    const next = completeOperation(register, pendingOperation.operation, outcome);
+    this.registers.set(pendingOperation.key, next);
     if (next.givenUp) this.onUnjudged(event.key);
     else this.evaluations++;
     if (!next.givenUp && next.states.length === 0) {
       // Report the violation once, and continue as if the answer had been right.
-      this.registers.set(begun.key, resetRegisterAfterViolation(register, begun.operation, outcome));
-      report(this.violation(record, 0, 0, sayingOf(event, begun, register.open.length - 1)));
+      this.registers.set(
+        pendingOperation.key,
+        resetRegisterAfterViolation(register, pendingOperation.operation, outcome),
+      );
+      report(this.violation(record, 0, 0, sayingOf(event, pendingOperation, register.open.length - 1)));
     }
   }
 
@@ -217,12 +223,12 @@ class Linearizability extends CheckBase {
   }
 
   private onFailed(event: { readonly request: number }): void {
-    const begun = this.begun.get(event.request);
-    if (begun === undefined) return;
-    this.begun.delete(event.request);
+    const pendingOperation = this.operationsInFlight.get(event.request);
+    if (pendingOperation === undefined) return;
+    this.operationsInFlight.delete(event.request);
     this.registers.set(
-      begun.key,
-      cancelOperation(this.registers.get(begun.key) ?? EMPTY_REGISTER, event.request),
+      pendingOperation.key,
+      cancelOperation(this.registers.get(pendingOperation.key) ?? EMPTY_REGISTER, event.request),
     );
   }
 }

@@ -102,11 +102,11 @@ class ReadYourWrites extends CheckBase {
       return;
     if (read.newer.some((version) => version.value === event.value)) return;
     const { ts, value } = read.floor;
-    const what = [event.key, event.client, shortValue(event.value, value)] as const;
+    const readDetails = [event.key, event.client, shortValue(event.value, value)] as const;
     const says: ViolationStatement =
       ts === 0
-        ? ['read-your-writes.never-written', ...what]
-        : ['read-your-writes.older', ...what, shortValue(value, event.value), ts as Ts];
+        ? ['read-your-writes.never-written', ...readDetails]
+        : ['read-your-writes.older', ...readDetails, shortValue(value, event.value), ts as Ts];
     report(this.violation(record, 0, 0, says));
   }
 
@@ -114,9 +114,9 @@ class ReadYourWrites extends CheckBase {
     const read = this.reads.get(request);
     if (read === undefined) return;
     this.reads.delete(request);
-    const left = (this.readsOf.get(read.key) ?? []).filter((other) => other !== request);
-    if (left.length === 0) this.readsOf.delete(read.key);
-    else this.readsOf.set(read.key, left);
+    const remainingReads = (this.readsOf.get(read.key) ?? []).filter((other) => other !== request);
+    if (remainingReads.length === 0) this.readsOf.delete(read.key);
+    else this.readsOf.set(read.key, remainingReads);
   }
 }
 

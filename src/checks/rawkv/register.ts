@@ -99,21 +99,22 @@ export function completeOperation(
 ): RegisterState {
   const writes = hasWritten(operation, outcome);
   // Fast path: most operations overlap no other on their key, and such a put or delete is always linearizable.
-  const alone = register.open.every((other) => other.id === operation.id) && register.states.length === 1;
-  if (alone && operation.op !== 'cas' && writes && register.states[0]?.done.length === 0)
+  const isOnlyOperation =
+    register.open.every((other) => other.id === operation.id) && register.states.length === 1;
+  if (isOnlyOperation && operation.op !== 'cas' && writes && register.states[0]?.done.length === 0)
     return holding(operation.value);
   const explain = (state: Possible) =>
     writes ? afterWrite(state, operation) : afterRead(state, operation, outcome);
-  const only = alone ? explain(register.states[0] as Possible) : null;
+  const only = isOnlyOperation ? explain(register.states[0] as Possible) : null;
   if (only !== null) return holding(only.value);
   const others = register.open.filter((other) => other.id !== operation.id);
   const writers = others.filter((other) => other.op !== 'get');
-  const found = new Map<string, Possible>();
-  const met = new Set<string>();
+  const explainedStates = new Map<string, Possible>();
+  const visitedStates = new Set<string>();
   const waiting: Possible[] = [...register.states];
   for (let state = waiting.pop(); state !== undefined; state = waiting.pop()) {
     const explained = explain(state);
-    if (explained !== null) found.set(nameOf(explained), explained);
+    if (explained !== null) explainedStates.set(nameOf(explained), explained);
     // If this state explains the answer, do not try further pending writes, unless the answered operation is a write that they could still
     // be ordered just before.
     if (explained !== null && (!writes || state.done.includes(operation.id))) continue;
@@ -121,13 +122,13 @@ export function completeOperation(
       const next = takeEffect(state, other);
       if (next === null) continue;
       const name = nameOf(next);
-      if (met.has(name)) continue;
-      met.add(name);
+      if (visitedStates.has(name)) continue;
+      visitedStates.add(name);
       waiting.push(next);
     }
-    if (met.size > STATES_MAX || found.size > STATES_MAX) return GIVEN_UP;
+    if (visitedStates.size > STATES_MAX || explainedStates.size > STATES_MAX) return GIVEN_UP;
   }
-  return { open: others, states: [...found.values()], givenUp: false };
+  return { open: others, states: [...explainedStates.values()], givenUp: false };
 }
 
 function hasWritten({ op }: RegisterOperation, { swapped }: RegisterAnswer): boolean {
@@ -188,15 +189,15 @@ function afterRead(state: Possible, operation: RegisterOperation, { seen }: Regi
  */
 function takeEffect(state: Possible, operation: RegisterOperation): Possible | null {
   const { id, op, value } = operation;
-  const again = state.done.includes(id);
-  if (again && operation.repeats !== true) return null;
+  const isRepeat = state.done.includes(id);
+  if (isRepeat && operation.repeats !== true) return null;
   if (op === 'cas' && state.value !== operation.expected) return null;
   const readings = state.readings
     .filter((reading) => reading.id !== id)
     .map((reading) =>
       reading.values.includes(value) ? reading : { ...reading, values: ascending(reading.values, value) },
     );
-  return { value, done: again ? state.done : ascending(state.done, id), readings };
+  return { value, done: isRepeat ? state.done : ascending(state.done, id), readings };
 }
 
 function forget(state: Possible, id: number): Possible {

@@ -124,8 +124,10 @@ class ScanSeesWrites extends CheckBase {
    * any value during the scan.
    */
   private neverHeld(scan: Scan, key: string, value: string | undefined): boolean {
-    const held = this.heldBy(scan, this.shared.keys.idOf(key));
-    return !held.some((version) => (value === undefined ? version.value !== null : version.value === value));
+    const possibleVersions = this.heldBy(scan, this.shared.keys.idOf(key));
+    return !possibleVersions.some((version) =>
+      value === undefined ? version.value !== null : version.value === value,
+    );
   }
 
   private leftOut(scan: Scan, { client, keys: found }: EventOf<'client.scanned'>): ViolationStatement | null {
@@ -141,9 +143,10 @@ class ScanSeesWrites extends CheckBase {
       const encoded = encodeRawKey(key);
       if (!rangeContains(range, encoded)) continue;
       if (end !== null && (asked.reverse ? encoded < end : encoded > end)) continue;
-      const held = this.heldBy(scan, id);
+      const possibleVersions = this.heldBy(scan, id);
       // A key that may have expired, or was absent at some moment of the scan, may be left out.
-      if (held.some(({ ts, value }) => value === null || this.ttlVersions.find(key, ts) !== null)) continue;
+      if (possibleVersions.some(({ ts, value }) => value === null || this.ttlVersions.find(key, ts) !== null))
+        continue;
       if (missing === null || key < missing) missing = key;
     }
     return missing === null ? null : ['scan-sees-writes.left-out', client, missing];
@@ -151,8 +154,8 @@ class ScanSeesWrites extends CheckBase {
 
   private heldBy({ before, since }: Scan, key: number): readonly AckedVersion[] {
     const floor = before.floorOf(key);
-    const later = [...before.newerOf(key), ...(since.get(key) ?? [])];
-    return [floor, ...later.filter(({ ts }) => ts > floor.ts)];
+    const newerVersions = [...before.newerOf(key), ...(since.get(key) ?? [])];
+    return [floor, ...newerVersions.filter(({ ts }) => ts > floor.ts)];
   }
 }
 

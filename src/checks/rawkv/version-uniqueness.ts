@@ -54,22 +54,25 @@ class VersionUniqueness extends CheckBase {
   private judge(write: WriteProposal, applied: FirstApplyOfWrite, report: ReportViolation): void {
     this.evaluations++;
     const key = this.keys.idOf(write.key);
-    const known = this.versions.get(key) ?? [];
+    const keyVersions = this.versions.get(key) ?? [];
     const { ts, region, index, term } = write;
     const value = write.value === null ? 0 : hash32(write.value);
-    const twin = placeOf(known, ts);
-    if (twin >= 0) {
-      const [, otherRegion = 0, otherIndex = 0, otherTerm, otherValue] = known.slice(twin, twin + FIELDS);
+    const duplicateIndex = placeOf(keyVersions, ts);
+    if (duplicateIndex >= 0) {
+      const [, otherRegion = 0, otherIndex = 0, otherTerm, otherValue] = keyVersions.slice(
+        duplicateIndex,
+        duplicateIndex + FIELDS,
+      );
       // A batch may write a key twice: that makes one version, with the later value (docs/protocols/raw-writes.md#one-timestamp-per-batch).
       const oneBatch = otherRegion === region && otherIndex === index && otherTerm === term;
       if (!oneBatch) {
-        const entries = [index, region, otherIndex, otherRegion] as const;
-        const same = otherValue === value ? 1 : 0;
-        const says = ['version-uniqueness.twice', write.key, ts, ...entries, same] as const;
+        const entryPositions = [index, region, otherIndex, otherRegion] as const;
+        const sameValueFlag = otherValue === value ? 1 : 0;
+        const says = ['version-uniqueness.twice', write.key, ts, ...entryPositions, sameValueFlag] as const;
         report(this.violation(applied, region, applied.store, says));
       }
     }
-    const kept = known.length < VERSIONS_KEPT * FIELDS ? known : known.slice(FIELDS);
+    const kept = keyVersions.length < VERSIONS_KEPT * FIELDS ? keyVersions : keyVersions.slice(FIELDS);
     this.versions.set(key, kept.toSpliced(kept.length, 0, ts, region, index, term, value));
   }
 }

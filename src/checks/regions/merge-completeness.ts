@@ -45,7 +45,7 @@ class MergeCompleteness extends CheckBase {
   /** The last applied index of each peer; absent if the store has no peer of the Region. */
   private readonly applied: PeerColumn<number>;
   private prepared = new Map<RegionId, Prepared>();
-  private late = new Map<RegionId, ReadonlyMap<number, Late>>();
+  private lateWritesByRegion = new Map<RegionId, ReadonlyMap<number, Late>>();
 
   constructor({ rows }: SharedCheckState) {
     super(INFO);
@@ -73,7 +73,7 @@ class MergeCompleteness extends CheckBase {
         return;
       case 'raft.forced':
         this.prepared.delete(event.region);
-        this.late.delete(event.region);
+        this.lateWritesByRegion.delete(event.region);
         return;
       case 'raw.proposed':
         this.onProposed(event);
@@ -90,26 +90,26 @@ class MergeCompleteness extends CheckBase {
     const copy = new MergeCompleteness(shared);
     copy.evaluations = this.evaluations;
     copy.prepared = new Map(this.prepared);
-    copy.late = new Map(this.late);
+    copy.lateWritesByRegion = new Map(this.lateWritesByRegion);
     return copy;
   }
 
   private onApplied(event: EventOf<'raft.applied'>, record: TraceRecord, report: ReportViolation): void {
     const last = event.from + event.terms.length - 1;
     this.applied.set(event.region, event.store, last);
-    const late = this.late.get(event.region);
-    if (late === undefined) return;
+    const lateWrites = this.lateWritesByRegion.get(event.region);
+    if (lateWrites === undefined) return;
     for (let i = 0; i < event.terms.length; i++) {
-      const write = late.get(event.from + i);
+      const write = lateWrites.get(event.from + i);
       if (write === undefined) continue;
       this.evaluations++;
       if (write.term !== event.terms[i]) continue;
       const entries = [event.from + i, this.prepared.get(event.region)?.index ?? 0] as const;
-      const lost = [event.region, write.key, write.store] as const;
-      const says = ['merge-completeness.late-write', ...lost, ...entries] as const;
+      const lostWriteDetails = [event.region, write.key, write.store] as const;
+      const says = ['merge-completeness.late-write', ...lostWriteDetails, ...entries] as const;
       report(this.violation(record, event.region, event.store, says));
       // Report only the first late write: those that follow are lost in the same way.
-      this.late.delete(event.region);
+      this.lateWritesByRegion.delete(event.region);
       this.prepared.delete(event.region);
       return;
     }
@@ -118,9 +118,9 @@ class MergeCompleteness extends CheckBase {
   private onProposed(event: EventOf<'raw.proposed'>): void {
     const prepared = this.prepared.get(event.region);
     if (prepared === undefined || event.version !== prepared.version || event.index <= prepared.index) return;
-    const known = this.late.get(event.region) ?? [];
+    const lateWrites = this.lateWritesByRegion.get(event.region) ?? [];
     const write: Late = { term: event.term, key: event.key, store: event.store };
-    this.late.set(event.region, new Map([...known, [event.index, write]]));
+    this.lateWritesByRegion.set(event.region, new Map([...lateWrites, [event.index, write]]));
   }
 
   private onCommitted(

@@ -155,18 +155,27 @@ class RangePartition extends CheckBase {
     )
       this.touched.push({ store: event.store, region: event.region });
 
-    const known = this.regions.get(event.region);
-    const order = known === undefined ? 1 : compareEpochs(event, known);
+    const knownRegion = this.regions.get(event.region);
+    const order = knownRegion === undefined ? 1 : compareEpochs(event, knownRegion);
     if (order > 0) {
       this.regions.set(event.region, authority);
-      if (known?.startKey !== event.startKey || known.endKey !== event.endKey || known.merged) {
+      if (
+        knownRegion?.startKey !== event.startKey ||
+        knownRegion.endKey !== event.endKey ||
+        knownRegion.merged
+      ) {
         this.changed[event.cluster] = true;
       }
-    } else if (order === 0 && known !== undefined) {
+    } else if (order === 0 && knownRegion !== undefined) {
       this.evaluations++;
-      if (known.startKey !== event.startKey || known.endKey !== event.endKey) {
+      if (knownRegion.startKey !== event.startKey || knownRegion.endKey !== event.endKey) {
         const { region, store } = event;
-        const ranges = [formatKeyRange(event), store, formatKeyRange(known), known.store] as const;
+        const ranges = [
+          formatKeyRange(event),
+          store,
+          formatKeyRange(knownRegion),
+          knownRegion.store,
+        ] as const;
         const says = ['range-partition.two-ranges', region, version, ...ranges] as const;
         report(this.violation(record, region, store, says));
       }
@@ -187,12 +196,12 @@ class RangePartition extends CheckBase {
       .filter(({ cluster }) => cluster === 'upstream')
       .sort((a, b) => compareEpochs(b, a));
     for (const [id, { cluster }] of this.regions) if (cluster === 'upstream') this.regions.delete(id);
-    const kept: Authority[] = [];
+    const keptRegions: Authority[] = [];
     for (const region of survivors) {
       if (this.regions.has(region.id)) continue;
-      const merged = kept.some((newer) => rangesOverlap(newer, region));
+      const merged = keptRegions.some((newer) => rangesOverlap(newer, region));
       this.regions.set(region.id, { ...region, merged });
-      if (!merged) kept.push(region);
+      if (!merged) keptRegions.push(region);
     }
     this.changed.upstream = true;
     this.pending = record;
@@ -287,16 +296,16 @@ interface Flaw {
 
 /** Returns the gaps and overlaps among `regions`, which must be sorted by start key. */
 function gapsAndOverlaps(cluster: ClusterName, regions: readonly Authority[]): readonly Flaw[] {
-  const found: Flaw[] = [];
+  const flaws: Flaw[] = [];
   /** The Region with the largest end key so far. */
   let reach: Authority | null = null;
   for (const region of regions) {
     if (reach === null ? region.startKey !== '' : reach.endKey !== '' && reach.endKey < region.startKey) {
-      found.push(gapAt(region, cluster, { startKey: reach?.endKey ?? '', endKey: region.startKey }));
+      flaws.push(gapAt(region, cluster, { startKey: reach?.endKey ?? '', endKey: region.startKey }));
     } else if (reach !== null && rangesOverlap(reach, region)) {
-      const both = [reach.id, formatKeyRange(reach), region.id, formatKeyRange(region)] as const;
-      found.push({
-        says: ['range-partition.overlap', cluster, ...both],
+      const overlapDetails = [reach.id, formatKeyRange(reach), region.id, formatKeyRange(region)] as const;
+      flaws.push({
+        says: ['range-partition.overlap', cluster, ...overlapDetails],
         region: region.id,
         store: region.store,
       });
@@ -304,8 +313,8 @@ function gapsAndOverlaps(cluster: ClusterName, regions: readonly Authority[]): r
     if (reach === null || endsBefore(reach, region)) reach = region;
   }
   if (reach !== null && reach.endKey !== '')
-    found.push(gapAt(reach, cluster, { startKey: reach.endKey, endKey: '' }));
-  return found;
+    flaws.push(gapAt(reach, cluster, { startKey: reach.endKey, endKey: '' }));
+  return flaws;
 }
 
 function gapAt({ id, store }: Authority, cluster: ClusterName, gap: KeyRange): Flaw {

@@ -107,8 +107,8 @@ class StoreIdCheck extends CheckBase {
     const { at } = record;
     const { from, region, meantFor, store } = event;
     const name = `${from} ${region} ${meantFor}`;
-    const known = this.streaks.get(name);
-    const since = known === undefined || at - known.last > US_PER_S ? at : known.since;
+    const streak = this.streaks.get(name);
+    const since = streak === undefined || at - streak.last > US_PER_S ? at : streak.since;
     const tooLong = at - since > US_PER_S;
     this.streaks.set(name, { since: tooLong ? at : since, last: at });
     this.evaluations++;

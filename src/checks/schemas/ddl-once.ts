@@ -45,13 +45,13 @@ class DdlOnce extends SchemaCheck {
     if (event.kind !== 'ddl.applied') return;
     const job = this.jobOf(event.version);
     if (job === undefined) return;
-    const again = changefeed.marks.has(`job ${job.version}`);
+    const isRepeat = changefeed.marks.has(`job ${job.version}`);
     raiseHighWaterMark(changefeed, `job ${job.version}`, 1);
     this.evaluations++;
     const newest = Math.max(
       ...tableIdsOfJob(job).map((table) => changefeed.marks.get(`table ${table}`) ?? 0),
     ) as Ts;
-    if (again && event.error === null && newest > job.ts)
+    if (isRepeat && event.error === null && newest > job.ts)
       say(['ddl-once.again', changefeed.id, ...ddlVerbAndTable(job), job.ts, event.process, newest]);
   }
 

@@ -72,7 +72,7 @@ export class MissedDdlJobs {
       const newest = [...missed.values()].at(-1);
       if (newest === undefined) return [];
       const jobs = this.catalogue.jobs.filter(({ version }) => missed.has(version));
-      const named = formatFirstKeys(
+      const jobListText = formatFirstKeys(
         jobs.map((job) => ddlVerbAndTable(job).join(' ')),
         jobs.length,
       );
@@ -80,7 +80,7 @@ export class MissedDdlJobs {
         {
           ...{ id: `${check}/missed/${name}`, kind: 'damage', check, cause: newest.cause },
           ...{ size: jobs.length, unit: 'changes', keys: [] },
-          says: ['damage.ddl-skipped', newest.changefeed, jobs.length, named],
+          says: ['damage.ddl-skipped', newest.changefeed, jobs.length, jobListText],
         },
       ];
     });
@@ -171,12 +171,14 @@ export class MissedDdlJobs {
  * out.
  */
 function wrongTables(catalogue: Catalogue, { baseTs, missed }: Target): string[] {
-  const later = catalogue.jobs.filter(({ ts }) => ts > baseTs);
+  const laterJobs = catalogue.jobs.filter(({ ts }) => ts > baseTs);
   const base: Tables = new Map(tablesAt(catalogue, baseTs).map((table) => [table.name, partsOf(table)]));
-  const upstream = later.reduce(execute, base);
-  const there = later.filter(({ version }) => !missed.has(version)).reduce(execute, base);
-  const names = new Set([...upstream.keys(), ...there.keys()]);
-  return [...names].filter((name) => String(upstream.get(name)) !== String(there.get(name))).sort();
+  const upstream = laterJobs.reduce(execute, base);
+  const downstreamTables = laterJobs.filter(({ version }) => !missed.has(version)).reduce(execute, base);
+  const names = new Set([...upstream.keys(), ...downstreamTables.keys()]);
+  return [...names]
+    .filter((name) => String(upstream.get(name)) !== String(downstreamTables.get(name)))
+    .sort();
 }
 
 /** Lists a table's id, columns and indexes, for comparison. The id counts because a table that missed its TRUNCATE keeps its old rows. */
@@ -191,13 +193,15 @@ function partsOf({ id, columns, indexes = [] }: Table): readonly string[] {
 /** Applies a schema change to `tables` as a database would: it finds the table by name, and changes only what the statement says. */
 function execute(tables: Tables, { before, after }: CommittedDdlJob): Tables {
   const next = new Map(tables);
-  const held = before === null ? [] : tables.get(before.name);
-  if (held === undefined) return tables;
+  const currentParts = before === null ? [] : tables.get(before.name);
+  if (currentParts === undefined) return tables;
   if (before !== null) next.delete(before.name);
   if (after === null) return next;
-  const [was, is] = [before === null ? [] : partsOf(before), partsOf(after)];
-  const added = is.filter((part) => !was.includes(part));
+  const [was, partsAfter] = [before === null ? [] : partsOf(before), partsOf(after)];
+  const added = partsAfter.filter((part) => !was.includes(part));
   const isReplaced = (part: string) => part.startsWith('id ') && before?.id !== after.id;
-  const kept = held.filter((part) => !isReplaced(part) && (is.includes(part) || !was.includes(part)));
+  const kept = currentParts.filter(
+    (part) => !isReplaced(part) && (partsAfter.includes(part) || !was.includes(part)),
+  );
   return next.set(after.name, [...new Set([...kept, ...added])].sort());
 }

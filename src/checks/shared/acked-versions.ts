@@ -24,7 +24,7 @@ export class AckedVersions {
   /** By key: the versions that took effect after the newest acknowledged one. Few keys have any at a time. */
   private unacked = new InFlightMap<number, readonly AckedVersion[]>();
   /** By request id: the value of each write whose outcome is not known yet. */
-  private begun = new InFlightMap<number, string | null>();
+  private valuesInFlight = new InFlightMap<number, string | null>();
 
   /** The number of the last trace record observed. `pending` lists the key versions that this record showed to have been applied. */
   private newest = -1;
@@ -46,15 +46,15 @@ export class AckedVersions {
     const { event } = record;
     switch (event.kind) {
       case 'client.invoked':
-        if (event.op !== 'get') this.begun.set(event.request, event.value);
+        if (event.op !== 'get') this.valuesInFlight.set(event.request, event.value);
         return;
       case 'client.acked':
-        if (event.op === 'cas' && event.ts === 0) this.begun.delete(event.request);
+        if (event.op === 'cas' && event.ts === 0) this.valuesInFlight.delete(event.request);
         else if (event.op !== 'get') this.onWriteAcked(keys.idOf(event.key), event);
         return;
       case 'client.failed':
       case 'client.unknown':
-        this.begun.delete(event.request);
+        this.valuesInFlight.delete(event.request);
         return;
     }
   }
@@ -73,7 +73,7 @@ export class AckedVersions {
     const copy = new AckedVersions();
     copy.acked = this.acked.clone();
     copy.unacked = new InFlightMap(this.unacked);
-    copy.begun = new InFlightMap(this.begun);
+    copy.valuesInFlight = new InFlightMap(this.valuesInFlight);
     return copy;
   }
 
@@ -83,15 +83,15 @@ export class AckedVersions {
   }
 
   private onWriteAcked(key: number, event: EventOf<'client.acked'>): void {
-    const value = this.begun.get(event.request);
+    const value = this.valuesInFlight.get(event.request);
     if (value === undefined) return;
-    this.begun.delete(event.request);
+    this.valuesInFlight.delete(event.request);
     const version: AckedVersion = { ts: event.ts, value };
     if (!this.newerOf(key).some((other) => other.ts === version.ts)) this.tookEffect(key, version);
     if (version.ts <= this.floorOf(key).ts) return;
     this.acked.set(key, version);
-    const left = this.newerOf(key).filter((other) => other.ts > version.ts);
-    if (left.length === 0) this.unacked.delete(key);
-    else this.unacked.set(key, left);
+    const newerVersions = this.newerOf(key).filter((other) => other.ts > version.ts);
+    if (newerVersions.length === 0) this.unacked.delete(key);
+    else this.unacked.set(key, newerVersions);
   }
 }

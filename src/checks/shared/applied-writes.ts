@@ -71,11 +71,11 @@ interface Batch {
  * before or after it in the trace.
  */
 export abstract class AppliedProposalTracker<P extends Entry> {
-  /** The number of the last trace record observed. `found` lists the Raft proposals that this record showed to have taken effect. */
+  /** The number of the last trace record observed. `effectiveWrites` lists the Raft proposals that this record showed to have taken effect. */
   private newest = -1;
-  private found: readonly Effective<P>[] = [];
+  private effectiveWrites: readonly Effective<P>[] = [];
   private readonly regions: RegionColumn<RegionWrites<P>>;
-  private held: readonly Batch[] = SHARED_EMPTY_LIST;
+  private heldBatches: readonly Batch[] = SHARED_EMPTY_LIST;
 
   constructor(rows: RegionStateTable, name: string) {
     this.regions = rows.byRegion(name, (region) => ({
@@ -87,7 +87,7 @@ export abstract class AppliedProposalTracker<P extends Entry> {
 
   /** True while some applied log entries have not been examined yet, so that the next trace record may show that a proposal took effect. */
   get waits(): boolean {
-    return this.held.length > 0;
+    return this.heldBatches.length > 0;
   }
 
   /** Returns the event if it is a proposal of the kind that this class tracks, and null otherwise. */
@@ -105,39 +105,42 @@ export abstract class AppliedProposalTracker<P extends Entry> {
    * may pass the same record: each gets the same writes, and the work is done once.
    */
   observe(record: TraceRecord, visit: (write: P, applied: FirstApplyOfWrite) => void): void {
-    if (this.tookEffect(record)) for (const { write, applied } of this.found) visit(write, applied);
+    if (this.tookEffect(record)) for (const { write, applied } of this.effectiveWrites) visit(write, applied);
   }
 
   /** True if this trace record shows that a Raft proposal took effect. Call with each record in order; repeating the last one is allowed. */
   tookEffect(record: TraceRecord): boolean {
     if (record.n !== this.newest) {
       this.newest = record.n;
-      this.found = this.take(record);
+      this.effectiveWrites = this.take(record);
     }
-    return this.found.length > 0;
+    return this.effectiveWrites.length > 0;
   }
 
   private take(record: TraceRecord): readonly Effective<P>[] {
-    let found: readonly Effective<P>[] = SHARED_EMPTY_LIST;
-    if (this.waits && (this.held[0]?.record.item !== record.item || record.event.kind === 'run.drained')) {
-      found = this.flush();
+    let effectiveWrites: readonly Effective<P>[] = SHARED_EMPTY_LIST;
+    if (
+      this.waits &&
+      (this.heldBatches[0]?.record.item !== record.item || record.event.kind === 'run.drained')
+    ) {
+      effectiveWrites = this.flush();
     }
     const event = record.event;
     switch (event.kind) {
       case 'raft.applied': {
         const region = this.regions.get(event.region);
         const last = event.from + event.terms.length - 1;
-        if (region === undefined || last <= region.applied) return found;
+        if (region === undefined || last <= region.applied) return effectiveWrites;
         if (region.pending.length === 0) region.applied = last;
-        else this.held = appendedTo(this.held, { record, event });
-        return found;
+        else this.heldBatches = appendedTo(this.heldBatches, { record, event });
+        return effectiveWrites;
       }
       case 'region.updated': {
         const region = this.regionOf(event.region);
         const before = region.step;
         if (before === null || event.version > before.version)
           region.step = { index: before === null ? 0 : event.index, version: event.version, before };
-        return found;
+        return effectiveWrites;
       }
       case 'raft.forced': {
         // After an unsafe recovery, the Region's history is this surviving peer's log.
@@ -146,32 +149,32 @@ export abstract class AppliedProposalTracker<P extends Entry> {
         region.applied = Math.min(region.applied, last);
         region.pending = region.pending.filter(({ index }) => index <= last);
         while (region.step !== null && region.step.index > last) region.step = region.step.before;
-        return found;
+        return effectiveWrites;
       }
       default: {
         const proposal = this.wanted(event);
-        if (proposal === null) return found;
+        if (proposal === null) return effectiveWrites;
         const region = this.regionOf(proposal.region);
-        if (proposal.index <= region.applied) return found;
+        if (proposal.index <= region.applied) return effectiveWrites;
         const inOrder = proposal.index >= (region.pending.at(-1)?.index ?? 0);
         region.pending = appendedTo(region.pending, proposal);
         if (!inOrder) region.pending = region.pending.toSorted((a, b) => a.index - b.index);
-        return found;
+        return effectiveWrites;
       }
     }
   }
 
   protected copyInto(copy: AppliedProposalTracker<P>): void {
     copy.newest = this.newest;
-    copy.found = this.found;
-    copy.held = sliceOrSharedEmpty(this.held);
+    copy.effectiveWrites = this.effectiveWrites;
+    copy.heldBatches = sliceOrSharedEmpty(this.heldBatches);
   }
 
   private flush(): readonly Effective<P>[] {
-    let found: readonly Effective<P>[] = SHARED_EMPTY_LIST;
-    const { held } = this;
-    this.held = SHARED_EMPTY_LIST;
-    for (const { record, event } of held) {
+    let effectiveWrites: readonly Effective<P>[] = SHARED_EMPTY_LIST;
+    const { heldBatches } = this;
+    this.heldBatches = SHARED_EMPTY_LIST;
+    for (const { record, event } of heldBatches) {
       const region = this.regionOf(event.region);
       const end = event.from + event.terms.length - 1;
       let decided = 0;
@@ -183,12 +186,15 @@ export abstract class AppliedProposalTracker<P extends Entry> {
           epochHolds(region.step, write) &&
           this.tells(write)
         )
-          found = appendedTo(found, { write, applied: { at: record.at, n: record.n, store: event.store } });
+          effectiveWrites = appendedTo(effectiveWrites, {
+            write,
+            applied: { at: record.at, n: record.n, store: event.store },
+          });
       }
       region.pending = sliceOrSharedEmpty(region.pending, decided);
       if (end > region.applied) region.applied = end;
     }
-    return found;
+    return effectiveWrites;
   }
 
   private regionOf(id: RegionId): RegionWrites<P> {
@@ -214,27 +220,28 @@ export class AppliedWriteTracker extends AppliedProposalTracker<WriteProposal> {
 
   constructor(
     rows: RegionStateTable,
-    private known = ACCOUNTS_ONLY_CATALOGUE,
+    private knownCatalogue = ACCOUNTS_ONLY_CATALOGUE,
   ) {
     super(rows, 'writes');
   }
 
   /** The table catalogue, with the schema changes whose job rows took effect upstream. */
   get catalogue(): Catalogue {
-    return this.known;
+    return this.knownCatalogue;
   }
 
   /** True if the row was committed after its table was dropped or truncated: nobody reads it, and no changefeed has to replicate it. */
   isLate(key: string, ts: number): boolean {
     return (
-      this.known.jobs.length > 0 && (jobThatEndedTable(this.known, tableOfKey(key))?.ts ?? Infinity) < ts
+      this.knownCatalogue.jobs.length > 0 &&
+      (jobThatEndedTable(this.knownCatalogue, tableOfKey(key))?.ts ?? Infinity) < ts
     );
   }
 
   protected override tells({ cluster, key, value, ts }: WriteProposal): boolean {
-    if (this.known === ACCOUNTS_ONLY_CATALOGUE || !isDdlJobKey(key)) return true;
+    if (this.knownCatalogue === ACCOUNTS_ONLY_CATALOGUE || !isDdlJobKey(key)) return true;
     if (cluster === 'upstream' && value?.startsWith('{"version"') === true)
-      this.known = withCommittedJob(this.known, decodeJob(value), ts);
+      this.knownCatalogue = withCommittedJob(this.knownCatalogue, decodeJob(value), ts);
     return false;
   }
 
@@ -246,7 +253,7 @@ export class AppliedWriteTracker extends AppliedProposalTracker<WriteProposal> {
   }
 
   override clone(rows: RegionStateTable): AppliedWriteTracker {
-    const copy = new AppliedWriteTracker(rows, this.known);
+    const copy = new AppliedWriteTracker(rows, this.knownCatalogue);
     this.copyInto(copy);
     return copy;
   }

@@ -37,7 +37,7 @@ export class ChangefeedScopes {
   /** Changefeeds that were removed or have finished. Their later events were already in flight, and promise nothing. */
   private removed = new Set<ChangefeedId>();
   /** Changefeeds whose sink is not TiKV. They need not replicate anything to the downstream cluster. */
-  private elsewhere = new Set<ChangefeedId>();
+  private nonTikvFeeds = new Set<ChangefeedId>();
   /**
    * Checkpoints that an operator has set, by changefeed. An earlier subscription that was still in flight cannot move the start before
    * them.
@@ -76,9 +76,9 @@ export class ChangefeedScopes {
    */
   observe(event: TraceEvent): boolean {
     if (event.kind === 'changefeed.writes-to') this.onSink(event);
-    if ('changefeed' in event && this.elsewhere.has(event.changefeed)) {
+    if ('changefeed' in event && this.nonTikvFeeds.has(event.changefeed)) {
       if (isChangefeedRemoval(event)) {
-        this.elsewhere.delete(event.changefeed);
+        this.nonTikvFeeds.delete(event.changefeed);
         this.removed.add(event.changefeed);
       }
       return false;
@@ -106,15 +106,16 @@ export class ChangefeedScopes {
     if (event.capture.startsWith('tool-') || isDdlSubscriptionId(event.changefeed)) return false;
     const { startKey, endKey } = event;
     const checkpointTs = maxTs(event.checkpointTs, this.overwritten.get(event.changefeed) ?? TS_ZERO);
-    const known = this.scopes.get(event.changefeed);
-    if (known === undefined || !known.subscribed) {
-      const startTs = known !== undefined && known.startTs < checkpointTs ? known.startTs : checkpointTs;
+    const knownScope = this.scopes.get(event.changefeed);
+    if (knownScope === undefined || !knownScope.subscribed) {
+      const startTs =
+        knownScope !== undefined && knownScope.startTs < checkpointTs ? knownScope.startTs : checkpointTs;
       this.set(event.changefeed, { startKey, endKey, subscribed: true, startTs });
-      return known === undefined;
+      return knownScope === undefined;
     }
-    if (rangeCovers(known, event) && known.startTs <= checkpointTs) return false;
-    const startTs = minTs(known.startTs, checkpointTs);
-    this.set(event.changefeed, { ...coveringRange(known, event), subscribed: true, startTs });
+    if (rangeCovers(knownScope, event) && knownScope.startTs <= checkpointTs) return false;
+    const startTs = minTs(knownScope.startTs, checkpointTs);
+    this.set(event.changefeed, { ...coveringRange(knownScope, event), subscribed: true, startTs });
     return false;
   }
 
@@ -122,7 +123,7 @@ export class ChangefeedScopes {
     const copy = new ChangefeedScopes();
     copy.scopes = new Map(this.scopes);
     copy.removed = new Set(this.removed);
-    copy.elsewhere = new Set(this.elsewhere);
+    copy.nonTikvFeeds = new Set(this.nonTikvFeeds);
     copy.version = this.version;
     copy.overwritten = new Map(this.overwritten);
     copy.source = this.source;
@@ -133,10 +134,10 @@ export class ChangefeedScopes {
   /** Forgets a changefeed's key range and start ts when its sink changes to something other than TiKV. */
   private onSink({ changefeed, sink }: EventOf<'changefeed.writes-to'>): void {
     if (writesToTikv(sink)) {
-      this.elsewhere.delete(changefeed);
+      this.nonTikvFeeds.delete(changefeed);
       return;
     }
-    this.elsewhere.add(changefeed);
+    this.nonTikvFeeds.add(changefeed);
     this.removed.delete(changefeed);
     if (this.scopes.has(changefeed)) this.end(changefeed);
   }
@@ -154,10 +155,10 @@ export class ChangefeedScopes {
   }
 
   private onOverwritten({ changefeed, checkpoint }: EventOf<'changefeed.overwritten'>): void {
-    const known = this.scopes.get(changefeed);
+    const knownScope = this.scopes.get(changefeed);
     this.overwritten.set(changefeed, checkpoint);
     this.leftovers = true;
-    if (known !== undefined) this.set(changefeed, { ...known, startTs: checkpoint });
+    if (knownScope !== undefined) this.set(changefeed, { ...knownScope, startTs: checkpoint });
   }
 
   private end(changefeed: ChangefeedId): void {

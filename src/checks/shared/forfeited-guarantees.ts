@@ -67,7 +67,7 @@ export class ForfeitedGuarantees {
   private commands: ReadonlyMap<string, CausingCommand> = new Map();
   private writers: ReadonlyMap<ChangefeedId, Writer> = new Map();
   /** Changefeeds that were removed, have finished or were pointed at another target, with the target that they had. */
-  private former: readonly Writer[] = [];
+  private formerWriters: readonly Writer[] = [];
   private shared: readonly SharedKeys[] = [];
   readonly history: LostHistory;
 
@@ -116,7 +116,7 @@ export class ForfeitedGuarantees {
         return;
       case 'recovery.reversed':
         this.writers = new Map();
-        this.former = [];
+        this.formerWriters = [];
     }
   }
 
@@ -182,16 +182,19 @@ export class ForfeitedGuarantees {
 
   private onSink({ changefeed, sink }: EventOf<'changefeed.writes-to'>): void {
     const target = sinkTargetOf(sink);
-    const known = this.writers.get(changefeed);
+    const knownWriter = this.writers.get(changefeed);
     const parsed = parseSinkUri(sink);
     const suits = parsed.ok && canFeedMaterializedViews(parsed.value);
-    if (known?.target === target) {
-      if (known.suitsViews === true && !suits)
-        this.add('other-format', known, this.command('updateChangefeed', changefeed));
+    if (knownWriter?.target === target) {
+      if (knownWriter.suitsViews === true && !suits)
+        this.add('other-format', knownWriter, this.command('updateChangefeed', changefeed));
       return;
     }
     this.end(changefeed);
-    const cause = this.command(known === undefined ? 'createChangefeed' : 'updateChangefeed', changefeed);
+    const cause = this.command(
+      knownWriter === undefined ? 'createChangefeed' : 'updateChangefeed',
+      changefeed,
+    );
     this.set({
       changefeed,
       target,
@@ -210,7 +213,7 @@ export class ForfeitedGuarantees {
     replicated: ReplicatedTables,
   ): void {
     // Ignore a subscription that was in flight when its changefeed ended.
-    const ended = this.former.findLast((each) => each.changefeed === changefeed);
+    const ended = this.formerWriters.findLast((each) => each.changefeed === changefeed);
     const writer = this.writerOf(changefeed);
     if (!this.writers.has(changefeed) && ended !== undefined && !isNewer(writer, ended)) return;
     const range =
@@ -229,7 +232,7 @@ export class ForfeitedGuarantees {
       if (other.changefeed !== changefeed && shares(other))
         this.onSecondWriter({ ...writer, range }, other, replicated);
     }
-    const predecessor = this.former.findLast(shares);
+    const predecessor = this.formerWriters.findLast(shares);
     if (!isKnown && predecessor !== undefined && predecessor.checkpoint < checkpointTs)
       this.add('skip', writer, writer.cause);
   }
@@ -241,10 +244,10 @@ export class ForfeitedGuarantees {
       second.cause ??
       (replicated.hasFilter(changefeed) ? this.command('updateChangefeed', changefeed) : null);
     this.add('second-writer', second, cause);
-    const both = range && other.range && intersectKeyRanges(other.range, range);
-    if (cause === null || both === null || target !== DOWNSTREAM) return;
+    const overlap = range && other.range && intersectKeyRanges(other.range, range);
+    if (cause === null || overlap === null || target !== DOWNSTREAM) return;
     const pair = [cause.command, ...[changefeed, other.changefeed].sort()].join();
-    this.shared = [...this.shared.filter((each) => each.pair !== pair), { pair, range: both, cause }];
+    this.shared = [...this.shared.filter((each) => each.pair !== pair), { pair, range: overlap, cause }];
   }
 
   /** Returns the changefeed with its target. A changefeed that has named no sink writes to the downstream cluster. */
@@ -264,7 +267,7 @@ export class ForfeitedGuarantees {
   private end(changefeed: ChangefeedId): void {
     const writer = this.writers.get(changefeed);
     if (writer === undefined) return;
-    this.former = [...this.former, writer];
+    this.formerWriters = [...this.formerWriters, writer];
     this.writers = new Map([...this.writers].filter(([id]) => id !== changefeed));
   }
 

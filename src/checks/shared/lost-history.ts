@@ -186,18 +186,18 @@ export class LostHistory {
     // A transaction that loses its primary key changes the rows of other Regions too.
     const spreads = !OF_REGIONS.test(check) && rangesOverlap(loss.range, TABLE_KEYS);
     const range = spreads ? coveringRange(loss.range, TABLE_KEYS) : loss.range;
-    const own = this.keys.get(region);
-    const readsCluster = loss.cluster === (own?.cluster ?? 'upstream') || OF_DOWNSTREAM.test(check);
+    const regionKeys = this.keys.get(region);
+    const readsCluster = loss.cluster === (regionKeys?.cluster ?? 'upstream') || OF_DOWNSTREAM.test(check);
     if (!readsCluster) return false;
     if (key !== null) return rangeContains(range, encodeRawKey(key));
-    return own === undefined || region === loss.region || rangesOverlap(range, own.now);
+    return regionKeys === undefined || region === loss.region || rangesOverlap(range, regionKeys.now);
   }
 
   private onUpdated({ region, cluster, version, startKey, endKey }: EventOf<'region.updated'>): void {
-    const known = this.keys.get(region);
-    if (known !== undefined && version <= known.version) return;
+    const knownKeys = this.keys.get(region);
+    if (knownKeys !== undefined && version <= knownKeys.version) return;
     const now = { startKey, endKey };
-    this.keys.set(region, { cluster, version, now, ever: coveringRange(known?.ever ?? now, now) });
+    this.keys.set(region, { cluster, version, now, ever: coveringRange(knownKeys?.ever ?? now, now) });
   }
 
   private afterRecovery(event: TraceEvent, cause: CausingCommand): void {

@@ -41,7 +41,8 @@ export class LostWrites {
   private readonly births: RegionColumn<Position>;
   private splitting: Position | null = null;
   /** The acknowledged writes that unsafe recoveries lost, each with its key and the recovery's command. The map is replaced, never mutated. */
-  private lost: ReadonlyMap<string, { readonly key: string; readonly cause: CausingCommand }> = new Map();
+  private lostWrites: ReadonlyMap<string, { readonly key: string; readonly cause: CausingCommand }> =
+    new Map();
   private readonly reported = new Memo<readonly Caveat[]>();
 
   constructor(private readonly shared: SharedCheckState) {
@@ -79,13 +80,13 @@ export class LostWrites {
 
   /** Returns one warning for each unsafe recovery that lost acknowledged writes. */
   caveats(): readonly Caveat[] {
-    return this.reported.get([this.lost], () => this.caveatsOfLost());
+    return this.reported.get([this.lostWrites], () => this.caveatsOfLost());
   }
 
   private caveatsOfLost(): readonly Caveat[] {
-    const lost = [...this.lost.values()];
-    return [...new Set(lost.map(({ cause }) => cause))].map((cause) => {
-      const writes = lost.filter((write) => write.cause === cause);
+    const lostWrites = [...this.lostWrites.values()];
+    return [...new Set(lostWrites.map(({ cause }) => cause))].map((cause) => {
+      const writes = lostWrites.filter((write) => write.cause === cause);
       const all = new Set(writes.map(({ key }) => key));
       const keys = firstKeysSorted(all);
       return {
@@ -106,7 +107,7 @@ export class LostWrites {
     copy.ackedStamps = this.ackedStamps.clone();
     copy.ackedCount = this.ackedCount;
     copy.splitting = this.splitting;
-    copy.lost = this.lost;
+    copy.lostWrites = this.lostWrites;
     return copy;
   }
 
@@ -115,9 +116,10 @@ export class LostWrites {
       this.keep(write, write.ts);
       return;
     }
-    const name = this.lost.size === 0 ? '' : nameOf(this.shared.keys.idOf(write.key), write.startTs);
+    const name = this.lostWrites.size === 0 ? '' : nameOf(this.shared.keys.idOf(write.key), write.startTs);
     // A write that was counted as lost is not lost after all if its lock survived and a reader has committed it again.
-    if (this.lost.has(name)) this.lost = new Map([...this.lost].filter(([each]) => each !== name));
+    if (this.lostWrites.has(name))
+      this.lostWrites = new Map([...this.lostWrites].filter(([each]) => each !== name));
     this.keep(write, write.startTs);
   };
 
@@ -163,7 +165,7 @@ export class LostWrites {
     const { entries, shared } = this;
     const cause = shared.forfeited.history.giveUp(region);
     if (cause === null) return;
-    const gone = new Set<string>();
+    const lostVersionNames = new Set<string>();
     for (let index = 0; index < this.entryCount; index++) {
       const key = entries.get(index, 0);
       const entry = {
@@ -171,14 +173,15 @@ export class LostWrites {
         index: entries.get(index, 2),
         term: this.terms.get(index),
       };
-      if (isLost(shared.keys.keyOf(key), entry)) gone.add(nameOf(key, this.stamps.get(index)));
+      if (isLost(shared.keys.keyOf(key), entry)) lostVersionNames.add(nameOf(key, this.stamps.get(index)));
     }
-    const lost = new Map(this.lost);
+    const lostWrites = new Map(this.lostWrites);
     for (let index = 0; index < this.ackedCount; index++) {
       const key = this.ackedKeys.get(index);
       const name = nameOf(key, this.ackedStamps.get(index));
-      if (gone.has(name) && !lost.has(name)) lost.set(name, { key: shared.keys.keyOf(key), cause });
+      if (lostVersionNames.has(name) && !lostWrites.has(name))
+        lostWrites.set(name, { key: shared.keys.keyOf(key), cause });
     }
-    this.lost = lost;
+    this.lostWrites = lostWrites;
   }
 }

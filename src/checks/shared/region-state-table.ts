@@ -21,15 +21,15 @@ interface Heading {
 export class RegionStateTable {
   private rows = new IdArray<Row>();
   private ofRegion: readonly Heading[] = [];
-  private ofPeer: readonly Heading[] = [{ name: 'store', copyOf: same }];
+  private ofPeer: readonly Heading[] = [{ name: 'store', copyOf: identity }];
   private isEmpty = true;
 
-  byRegion<V>(name: string, copyOf = same<V>): RegionColumn<V> {
+  byRegion<V>(name: string, copyOf = identity<V>): RegionColumn<V> {
     this.ofRegion = this.including(this.ofRegion, { name, copyOf });
     return new RegionColumn(this, placeOf(this.ofRegion, name));
   }
 
-  byPeer<V>(name: string, copyOf = same<V>): PeerColumn<V> {
+  byPeer<V>(name: string, copyOf = identity<V>): PeerColumn<V> {
     this.ofPeer = this.including(this.ofPeer, { name, copyOf });
     return new PeerColumn(this, placeOf(this.ofPeer, name));
   }
@@ -113,7 +113,7 @@ export class PeerColumn<V> {
   }
 }
 
-const same = <V>(value: V): V => value;
+const identity = <V>(value: V): V => value;
 const blank = (length: number): undefined[] => new Array<undefined>(length).fill(undefined);
 const placeOf = (headings: readonly Heading[], name: string): number =>
   headings.findIndex((heading) => heading.name === name);

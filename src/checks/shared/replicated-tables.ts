@@ -187,13 +187,13 @@ export class ReplicatedTables {
 
   private onFollowed(event: EventOf<'ddl.followed'>): void {
     const { changefeed, filter } = event;
-    const known = this.scopes.get(changefeed);
-    if (known?.exists !== true) this.set(changefeed, scopeOf(event, true));
-    else if (String(filter) !== String(known.filters.at(-1)))
+    const knownScope = this.scopes.get(changefeed);
+    if (knownScope?.exists !== true) this.set(changefeed, scopeOf(event, true));
+    else if (String(filter) !== String(knownScope.filters.at(-1)))
       this.set(changefeed, {
-        ...known,
-        periods: [...known.periods, { fromTs: Infinity, filter }],
-        filters: [...known.filters, filter],
+        ...knownScope,
+        periods: [...knownScope.periods, { fromTs: Infinity, filter }],
+        filters: [...knownScope.filters, filter],
       });
   }
 

@@ -12,10 +12,10 @@ class Content {
 
   observe(event: EventOfKinds<typeof VIEW_EVENT_KINDS>, assertHolds: CheckAssertion): void {
     this.views.observe(event);
-    const known = this.views.get(event.stream, event.view);
-    if (event.kind !== 'stream.committed' || known === undefined) return;
+    const tracedView = this.views.get(event.stream, event.view);
+    if (event.kind !== 'stream.committed' || tracedView === undefined) return;
     const { stream, view, epoch, position } = event;
-    const { rows } = this.upstream.viewAt(known, position);
+    const { rows } = this.upstream.viewAt(tracedView, position);
     assertHolds(rows.length === event.rows && digestOfRows(rows) === event.digest, [
       'stream-content.differs',
       stream,
@@ -24,11 +24,17 @@ class Content {
       event.rows,
       rows.length,
     ]);
-    const seen = new Map<string, unknown>();
-    for (const [table, ts] of tablesOf(known, position)) {
-      if (seen.has(table))
-        assertHolds(seen.get(table) === ts, ['stream-content.two-positions', stream, view, epoch, table]);
-      seen.set(table, ts);
+    const tsByTable = new Map<string, unknown>();
+    for (const [table, ts] of tablesOf(tracedView, position)) {
+      if (tsByTable.has(table))
+        assertHolds(tsByTable.get(table) === ts, [
+          'stream-content.two-positions',
+          stream,
+          view,
+          epoch,
+          table,
+        ]);
+      tsByTable.set(table, ts);
     }
   }
 }

@@ -13,9 +13,16 @@ class LogKept {
     for (const reader of this.views.all(stream)) {
       if (!reader.inputs.some(({ name }) => name === view)) continue;
       for (const { name, snapshot } of this.views.upstreams(reader)) {
-        const has = Math.max(reader.committed, snapshot);
+        const readerEpoch = Math.max(reader.committed, snapshot);
         if (name === view)
-          assertHolds(epoch <= has, ['stream-log-kept.truncated', stream, view, epoch, reader.name, has]);
+          assertHolds(epoch <= readerEpoch, [
+            'stream-log-kept.truncated',
+            stream,
+            view,
+            epoch,
+            reader.name,
+            readerEpoch,
+          ]);
       }
     }
   }

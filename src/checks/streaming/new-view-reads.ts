@@ -6,16 +6,16 @@ const KINDS = [...VIEW_EVENT_KINDS, 'stream.injected', 'stream.joined', 'stream.
 
 class CreatedBelow {
   private readonly views = new ViewCatalogue();
-  private readonly joined = new Set<string>();
+  private readonly joinedViews = new Set<string>();
 
   observe(event: EventOfKinds<typeof KINDS>, assertHolds: CheckAssertion): void {
     const { stream } = event;
     this.views.observe(event);
-    if (event.kind === 'stream.joined') this.joined.add(viewKeyOf(stream, event.view));
-    if (event.kind === 'stream.opening') this.joined.delete(viewKeyOf(stream, event.view));
+    if (event.kind === 'stream.joined') this.joinedViews.add(viewKeyOf(stream, event.view));
+    if (event.kind === 'stream.opening') this.joinedViews.delete(viewKeyOf(stream, event.view));
     if (event.kind !== 'stream.injected') return;
     for (const view of event.views.flatMap((name) => this.views.get(stream, name) ?? [])) {
-      if (!view.creating || this.joined.has(viewKeyOf(stream, view.name))) continue;
+      if (!view.creating || this.joinedViews.has(viewKeyOf(stream, view.name))) continue;
       for (const { name, committed, snapshot } of this.views.upstreams(view)) {
         const epoch = Math.max(event.epoch, snapshot);
         assertHolds(epoch <= committed, [

@@ -10,17 +10,17 @@ class OneEpoch {
 
   observe(event: EventOfKinds<typeof KINDS>, assertHolds: CheckAssertion): void {
     const { stream, view } = event;
-    const asked = this.openings.get(viewKeyOf(stream, view));
+    const opening = this.openings.get(viewKeyOf(stream, view));
     if (event.kind === 'stream.opening') this.openings.set(viewKeyOf(stream, view), event);
-    else if (asked?.actor === event.actor)
-      for (const [i, found] of event.epochs.entries())
-        assertHolds(found === asked.epoch, [
+    else if (opening?.actor === event.actor)
+      for (const [i, actualEpoch] of event.epochs.entries())
+        assertHolds(actualEpoch === opening.epoch, [
           'stream-one-epoch.differs',
           stream,
           view,
-          asked.epoch,
+          opening.epoch,
           event.tables[i] ?? '',
-          found,
+          actualEpoch,
         ]);
   }
 }

@@ -52,17 +52,18 @@ export class UpstreamRowHistory {
    */
   private tableAt(name: string, ts: number): SqlRelation {
     const amount = name === ACCOUNTS_TABLE.name ? 'balance' : 'amount';
-    const found = new Map<number, Version & { readonly table: Table }>();
+    const newestVersions = new Map<number, Version & { readonly table: Table }>();
     for (const [key, newest] of this.newest) {
       const { table: id = 0, handle = 0 } = parseRecordKey(key) ?? {};
       for (let version: Version | undefined = newest; version !== undefined; version = version.before) {
         const table = version.ts > ts ? null : tableAt(this.catalogue, id, version.ts - 1);
         if (table?.name !== name) continue;
-        if (version.ts > (found.get(handle)?.ts ?? 0)) found.set(handle, { ...version, table });
+        if (version.ts > (newestVersions.get(handle)?.ts ?? 0))
+          newestVersions.set(handle, { ...version, table });
         break;
       }
     }
-    const rows = [...found].flatMap(([handle, { value, table }]): Row[] => {
+    const rows = [...newestVersions].flatMap(([handle, { value, table }]): Row[] => {
       if (value === null) return [];
       const number = cellOf(table, amount, value);
       return [[handle, number === null ? null : Number(number), cellOf(table, 'note', value)]];

@@ -23,11 +23,11 @@ class Answers {
   private readonly commits = new Map<string, Commit>();
   private readonly versions = new Map<string, number>();
   /** For each SQL front end: the newest epoch that its session has read. */
-  private readonly seen = new Map<string, Epoch>();
+  private readonly newestReadEpochs = new Map<string, Epoch>();
 
   observe(event: EventOfKinds<typeof KINDS>, assertHolds: CheckAssertion): void {
     this.views.observe(event);
-    if (event.kind === 'process.crashed') this.seen.delete(event.process);
+    if (event.kind === 'process.crashed') this.newestReadEpochs.delete(event.process);
     else if (event.kind === 'stream.committing') this.versions.set(event.stream, event.version);
     else if (event.kind === 'stream.read') this.onRead(event, assertHolds);
     else if (event.kind === 'stream.committed') {
@@ -44,8 +44,8 @@ class Answers {
     assertHolds: CheckAssertion,
   ): void {
     const [first = 0, second = first] = epochs;
-    const before = this.seen.get(frontendProcessOf(stream)) ?? 0;
-    this.seen.set(frontendProcessOf(stream), Math.max(before, ...epochs));
+    const before = this.newestReadEpochs.get(frontendProcessOf(stream)) ?? 0;
+    this.newestReadEpochs.set(frontendProcessOf(stream), Math.max(before, ...epochs));
     if (policy !== 'latest' && epochs.length > 1)
       assertHolds(first === second, ['stream-answer.two-epochs', stream, text, first, second]);
     if (policy === 'monotone')

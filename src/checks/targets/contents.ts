@@ -187,7 +187,7 @@ class TargetContents extends CheckBase {
     say: Say,
   ): void {
     const { changefeed, process } = event;
-    const named = tableLookupFor(this.shared.writes.catalogue, event);
+    const tableLookup = tableLookupFor(this.shared.writes.catalogue, event);
     const readable = <T>(read: () => readonly T[]): readonly T[] => {
       try {
         return read();
@@ -205,15 +205,17 @@ class TargetContents extends CheckBase {
     if (event.kind === 'queue.appended') {
       const holdings = this.holdingsAt(`${process} ${event.topic}`);
       for (const [i, value] of event.messageValues.entries())
-        versionsOf(holdings, () => decodeQueueMessage(event.messageKeys[i] ?? '', value, named));
+        versionsOf(holdings, () => decodeQueueMessage(event.messageKeys[i] ?? '', value, tableLookup));
     } else if (event.kind === 'sql.committed') {
       const place = `${process} `;
       const { rows } = this.holdingsAt(place);
       const holders = this.changefeeds.get(changefeed)?.holders;
-      const late = holders !== undefined && ![...holders.values()].includes(event.from);
-      const culprit: WrongKeyCause = late ? ['culprit.former-writer', event.from, at] : ['culprit.none'];
+      const isFormerWriter = holders !== undefined && ![...holders.values()].includes(event.from);
+      const culprit: WrongKeyCause = isFormerWriter
+        ? ['culprit.former-writer', event.from, at]
+        : ['culprit.none'];
       for (const { key, value, ifPresent } of readable(() =>
-        event.texts.flatMap((text) => parseSqlRowWrites(text, named)),
+        event.texts.flatMap((text) => parseSqlRowWrites(text, tableLookup)),
       )) {
         const id = this.shared.keys.idOf(key);
         if (ifPresent && (rows.get(id)?.value ?? null) === null) continue;
@@ -234,7 +236,7 @@ class TargetContents extends CheckBase {
       }
       holdings.files.set(
         path,
-        versionsOf(holdings, () => decodeSinkFile(path, body, named)),
+        versionsOf(holdings, () => decodeSinkFile(path, body, tableLookup)),
       );
     }
   }
@@ -286,9 +288,11 @@ class TargetContents extends CheckBase {
     const { id, server, checkpoint } = changefeed;
     const scope = changefeed.scopes.get(id);
     if (scope === null) return;
-    const found = this.settleDue(changefeed, scope, finished);
+    const wrongKeys = this.settleDue(changefeed, scope, finished);
     const causeOf = ({ last }: Wrong) => this.causeOf(changefeed, last);
-    for (const { cause, wrong } of this.shared.forfeited.splitByCause(this.id, found, causeOf, [server])) {
+    for (const { cause, wrong } of this.shared.forfeited.splitByCause(this.id, wrongKeys, causeOf, [
+      server,
+    ])) {
       const [{ key, last }] = wrong;
       const culprit = last?.culprit ?? ['culprit.none'];
       const says: ViolationStatement =
@@ -431,10 +435,10 @@ class TargetContents extends CheckBase {
         this.shared.writes.isLate(key, changefeed.checkpoint)
       )
         continue;
-      const [there, upstream] = [rows.get(keyId)?.value ?? null, history.row(keyId)];
-      if (there !== upstream) sums[0]++;
+      const [targetRow, upstream] = [rows.get(keyId)?.value ?? null, history.row(keyId)];
+      if (targetRow !== upstream) sums[0]++;
       sums[1]++;
-      sums[2] += balanceOf(there);
+      sums[2] += balanceOf(targetRow);
       sums[3] += balanceOf(upstream);
     }
     return sums;

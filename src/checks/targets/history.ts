@@ -108,11 +108,11 @@ export class VersionHistory {
       this.digest(version) === digest &&
       (!removes || this.digestBefore(version) === digestOfValue(old));
     // A row that was rewritten unchanged has two versions with the same value, so compare the type and the old value too.
-    const agrees = (version: number) =>
+    const matchesChange = (version: number) =>
       fits(version) &&
       this.typeOf(version) === change.type &&
       (old === undefined || this.digestBefore(version) === digestOfValue(old));
-    const isDue = (version: number) => agrees(version) && isExpected(this.get(version, 'ts') as Ts);
+    const isDue = (version: number) => matchesChange(version) && isExpected(this.get(version, 'ts') as Ts);
     return this.search(key, last, isDue) || this.search(key, last, fits);
   }
 
@@ -123,13 +123,13 @@ export class VersionHistory {
   private search(key: string, last: number, fits: (version: number) => boolean): number {
     const next = this.get(last, 'after');
     if (next > 0 && fits(next)) return next;
-    let later = 0;
+    let laterVersion = 0;
     for (let version = this.newest(this.keys.idOf(key)); version > 0; version = this.get(version, 'before')) {
       if (!fits(version)) continue;
       if (version <= last) return version;
-      later = version;
+      laterVersion = version;
     }
-    return later;
+    return laterVersion;
   }
 
   digestBefore(version: number): number {

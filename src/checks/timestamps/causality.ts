@@ -31,7 +31,7 @@ class Causality extends CheckBase {
   /** Per key: largest acknowledged timestamp. */
   private acked = new CopyOnWriteNumbers();
   /** The writes in flight, by request. Those with an unknown outcome stay, because they may still take effect. */
-  private begun = new InFlightMap<number, Begun>();
+  private writesInFlight = new InFlightMap<number, Begun>();
 
   constructor({ keys, writes }: SharedCheckState) {
     super(INFO, writes);
@@ -46,16 +46,16 @@ class Causality extends CheckBase {
       case 'client.invoked': {
         if (event.op === 'get') return;
         const key = this.keys.idOf(event.key);
-        this.begun.set(event.request, { key, floor: this.acked.get(key) });
+        this.writesInFlight.set(event.request, { key, floor: this.acked.get(key) });
         return;
       }
       case 'client.acked':
         // A compare-and-swap that found something else wrote nothing.
-        if (event.op === 'cas' && event.ts === 0) this.begun.delete(event.request);
+        if (event.op === 'cas' && event.ts === 0) this.writesInFlight.delete(event.request);
         else if (event.op !== 'get') this.onAcked(event, record, report);
         return;
       case 'client.failed':
-        this.begun.delete(event.request);
+        this.writesInFlight.delete(event.request);
         return;
     }
   }
@@ -64,26 +64,26 @@ class Causality extends CheckBase {
     const copy = new Causality(shared);
     copy.evaluations = this.evaluations;
     copy.acked = this.acked.clone();
-    copy.begun = new InFlightMap(this.begun);
+    copy.writesInFlight = new InFlightMap(this.writesInFlight);
     return copy;
   }
 
   /** Checks a write when it takes effect, which catches too small a timestamp even if the client never gets an answer. */
   private onEffective(write: WriteProposal, applied: FirstApplyOfWrite, report: ReportViolation): void {
     if (write.cluster !== 'upstream') return;
-    const begun = this.begun.get(write.request);
+    const pendingWrite = this.writesInFlight.get(write.request);
     // A batch has one request id and several keys. Only the first key, which the client traces under that id, is checked here.
-    if (begun === undefined || begun.key !== this.keys.idOf(write.key)) return;
-    this.compare(begun, write, applied, write.region, write.store, report);
+    if (pendingWrite === undefined || pendingWrite.key !== this.keys.idOf(write.key)) return;
+    this.compare(pendingWrite, write, applied, write.region, write.store, report);
   }
 
   private onAcked(event: EventOf<'client.acked'>, record: TraceRecord, report: ReportViolation): void {
-    const begun = this.begun.get(event.request);
-    if (begun === undefined) return;
+    const pendingWrite = this.writesInFlight.get(event.request);
+    if (pendingWrite === undefined) return;
     // The write's timestamp was checked when it took effect. Now check the timestamp that the client was given in the response.
-    this.compare(begun, event, record, 0, 0, report);
-    this.begun.delete(event.request);
-    if (event.ts > this.acked.get(begun.key)) this.acked.set(begun.key, event.ts);
+    this.compare(pendingWrite, event, record, 0, 0, report);
+    this.writesInFlight.delete(event.request);
+    if (event.ts > this.acked.get(pendingWrite.key)) this.acked.set(pendingWrite.key, event.ts);
   }
 
   private compare(
@@ -98,7 +98,7 @@ class Causality extends CheckBase {
     this.evaluations++;
     if (ts > begun.floor) return;
     // Report only once: neither the answer nor a later attempt of the same request is checked again.
-    this.begun.set(request, { key: begun.key, floor: 0 });
+    this.writesInFlight.set(request, { key: begun.key, floor: 0 });
     report(this.violation(where, region, store, ['causality.earlier', key, ts, store, begun.floor as Ts]));
   }
 }

@@ -27,7 +27,7 @@ class RegionMaxTs extends CheckBase {
   private readonly writes: AppliedWriteTracker;
   /** By key: the largest timestamp of an upstream RawKV write that took effect. */
   private newest = new CopyOnWriteNumbers();
-  private known = 0;
+  private keyCount = 0;
   /** By Region and store: the Region's key range as that store knows it. */
   private ranges = new Map<string, KeyRange>();
   /** By Region: its newest key range on any store, or null once it is merged away. A lagging replica can write nothing outside that range. */
@@ -64,8 +64,8 @@ class RegionMaxTs extends CheckBase {
     if (event.kind === 'region.updated' && event.cluster === 'upstream') {
       const { region, startKey, endKey, version } = event;
       this.ranges.set(peerName(region, event.store), { startKey, endKey });
-      const known = this.current.get(region);
-      if (known === undefined || (known !== null && version > known.version))
+      const knownRange = this.current.get(region);
+      if (knownRange === undefined || (knownRange !== null && version > knownRange.version))
         this.current.set(region, { startKey, endKey, version });
     } else if (event.kind === 'region.merge-committed') {
       this.current.set(event.source, null);
@@ -80,7 +80,7 @@ class RegionMaxTs extends CheckBase {
     const copy = new RegionMaxTs(shared);
     copy.evaluations = this.evaluations;
     copy.newest = this.newest.clone();
-    copy.known = this.known;
+    copy.keyCount = this.keyCount;
     copy.ranges = new Map(this.ranges);
     copy.current = new Map(this.current);
     copy.leaders = new Map(this.leaders);
@@ -92,7 +92,7 @@ class RegionMaxTs extends CheckBase {
     // Transactions take their timestamps from PD, and never from a store's clock.
     if (write.cluster !== 'upstream' || isRecordKey(write.key)) return;
     const id = this.keys.idOf(write.key);
-    this.known = Math.max(this.known, id + 1);
+    this.keyCount = Math.max(this.keyCount, id + 1);
     if (write.ts > this.newest.get(id)) this.newest.set(id, write.ts);
   }
 
@@ -101,13 +101,13 @@ class RegionMaxTs extends CheckBase {
    * with hybrid logical clocks trace `ts.led`.
    */
   private onLed(event: EventOf<'ts.led'>, record: TraceRecord, report: ReportViolation): void {
-    const own = this.ranges.get(peerName(event.region, event.store));
+    const peerRange = this.ranges.get(peerName(event.region, event.store));
     const current = this.current.get(event.region) ?? null;
-    const range = own === undefined || current === null ? null : intersectKeyRanges(own, current);
+    const range = peerRange === undefined || current === null ? null : intersectKeyRanges(peerRange, current);
     if (range === null) return;
     let newest = 0;
     let key = '';
-    for (let id = 0; id < this.known; id++) {
+    for (let id = 0; id < this.keyCount; id++) {
       const ts = this.newest.get(id);
       if (ts <= newest || !rangeContains(range, encodeRawKey(this.keys.keyOf(id)))) continue;
       newest = ts;

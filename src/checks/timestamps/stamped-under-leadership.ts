@@ -57,7 +57,7 @@ class StampedUnderLeadership extends CheckBase {
    */
   private stamps = new InFlightMap<number, readonly Stamp[]>();
   /** The proposal that was checked last, so that the other keys of the same batch are skipped. */
-  private judged: EventOf<'raw.proposed'> | null = null;
+  private lastProposal: EventOf<'raw.proposed'> | null = null;
 
   constructor({ rows }: SharedCheckState) {
     super(INFO);
@@ -69,10 +69,14 @@ class StampedUnderLeadership extends CheckBase {
     switch (event.kind) {
       case 'raft.role-changed': {
         const before = this.leadershipOf(event.region, event.store);
-        const leads = event.role === 'leader';
-        const stays = leads && before.leads && before.term === event.term;
-        if (!stays)
-          this.leaderships.set(event.region, event.store, { leads, term: event.term, synced: false });
+        const isLeader = event.role === 'leader';
+        const isStillLeader = isLeader && before.leads && before.term === event.term;
+        if (!isStillLeader)
+          this.leaderships.set(event.region, event.store, {
+            leads: isLeader,
+            term: event.term,
+            synced: false,
+          });
         return;
       }
       case 'ts.synced':
@@ -109,27 +113,36 @@ class StampedUnderLeadership extends CheckBase {
     const copy = new StampedUnderLeadership(shared);
     copy.evaluations = this.evaluations;
     copy.stamps = new InFlightMap(this.stamps);
-    copy.judged = this.judged;
+    copy.lastProposal = this.lastProposal;
     return copy;
   }
 
   private onProposed(event: EventOf<'raw.proposed'>, record: TraceRecord, report: ReportViolation): void {
-    const { judged } = this;
-    if (judged?.request === event.request && judged.store === event.store && judged.ts === event.ts) return;
+    const { lastProposal } = this;
+    if (
+      lastProposal?.request === event.request &&
+      lastProposal.store === event.store &&
+      lastProposal.ts === event.ts
+    )
+      return;
     const stamps = this.stamps.get(event.request) ?? [];
     // Find the timestamp that belongs to this attempt of the write: the closest one at or below the data's timestamp. That of another
     // attempt is further below, or above.
-    let found: Stamp | null = null;
+    let newestStamp: Stamp | null = null;
     for (const stamp of stamps)
-      if (stamp.store === event.store && stamp.ts <= event.ts && (found === null || stamp.ts > found.ts))
-        found = stamp;
-    if (found === null) return;
-    const rest = stamps.filter((stamp) => stamp !== found);
-    if (rest.length === 0) this.stamps.delete(event.request);
-    else this.stamps.set(event.request, rest);
-    this.judged = event;
+      if (
+        stamp.store === event.store &&
+        stamp.ts <= event.ts &&
+        (newestStamp === null || stamp.ts > newestStamp.ts)
+      )
+        newestStamp = stamp;
+    if (newestStamp === null) return;
+    const otherStamps = stamps.filter((stamp) => stamp !== newestStamp);
+    if (otherStamps.length === 0) this.stamps.delete(event.request);
+    else this.stamps.set(event.request, otherStamps);
+    this.lastProposal = event;
     this.evaluations++;
-    const says = fault(found, event);
+    const says = fault(newestStamp, event);
     if (says !== null) report(this.violation(record, event.region, event.store, says));
   }
 

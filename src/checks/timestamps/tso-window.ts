@@ -48,21 +48,24 @@ class TsoWindow extends CheckBase {
    */
   private onSaved(event: EventOf<'tso.window-saved'>, record: TraceRecord, report: ReportViolation): void {
     const bounds = this.bounds.get(event.cluster) ?? [];
-    const mine: Bound = { revision: event.revision, savedMs: event.savedMs, pd: event.pd };
-    const index = bounds.findIndex((bound) => bound.revision > mine.revision);
+    const newBound: Bound = { revision: event.revision, savedMs: event.savedMs, pd: event.pd };
+    const index = bounds.findIndex((bound) => bound.revision > newBound.revision);
     const place = index === -1 ? bounds.length : index;
     const pairs = [
-      [bounds[place - 1], mine],
-      [mine, bounds[place]],
+      [bounds[place - 1], newBound],
+      [newBound, bounds[place]],
     ] as const;
     for (const [before, after] of pairs) {
       if (before === undefined || after === undefined) continue;
       this.evaluations++;
       if (after.savedMs >= before.savedMs) continue;
-      const both = [after.pd, after.savedMs, before.pd, before.savedMs] as const;
-      report(this.violation(record, 0, 0, ['tso-window.bound-fell', ...both]));
+      const boundDetails = [after.pd, after.savedMs, before.pd, before.savedMs] as const;
+      report(this.violation(record, 0, 0, ['tso-window.bound-fell', ...boundDetails]));
     }
-    this.bounds.set(event.cluster, [...bounds.slice(0, place), mine, ...bounds.slice(place)].slice(-KEPT));
+    this.bounds.set(
+      event.cluster,
+      [...bounds.slice(0, place), newBound, ...bounds.slice(place)].slice(-KEPT),
+    );
   }
 
   private onGranted(event: EventOf<'tso.granted'>, record: TraceRecord, report: ReportViolation): void {

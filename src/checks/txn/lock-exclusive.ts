@@ -55,7 +55,7 @@ type Claim = EventOf<'txn.locked' | 'txn.prewrite-proposed' | 'txn.commit-propos
 
 class LockExclusive extends CheckBase {
   /** The held pessimistic locks, by user key. Both clusters have the same keys, and only the upstream one is checked. */
-  private held = new Map<string, Held>();
+  private heldLocks = new Map<string, Held>();
   /** The store of the newest leader for each key. Locks and writes by a deposed leader are ignored. */
   private leaders = new RangeMap<StoreId>();
   private readonly regions: RegionColumn<Known>;
@@ -79,7 +79,7 @@ class LockExclusive extends CheckBase {
         return;
       case 'txn.prewrite-proposed':
       case 'txn.commit-proposed':
-        if (this.held.size === 0) return;
+        if (this.heldLocks.size === 0) return;
         this.judge(event, record, report);
         this.release(event);
         return;
@@ -99,15 +99,15 @@ class LockExclusive extends CheckBase {
           );
         return;
       case 'raft.transfer-started':
-        for (const [key, lock] of this.held)
+        for (const [key, lock] of this.heldLocks)
           if (lock.store === event.store && this.isIn(key, event.region))
-            this.held.set(key, { ...lock, transferee: event.to });
+            this.heldLocks.set(key, { ...lock, transferee: event.to });
         return;
       case 'process.crashed':
         this.excuse(({ store }) => `store-${store}` === storeName(event.process));
         return;
       case 'recovery.began':
-        this.held.clear();
+        this.heldLocks.clear();
         return;
     }
   }
@@ -115,7 +115,7 @@ class LockExclusive extends CheckBase {
   clone(shared: SharedCheckState): LockExclusive {
     const copy = new LockExclusive(shared);
     copy.evaluations = this.evaluations;
-    copy.held = new Map(this.held);
+    copy.heldLocks = new Map(this.heldLocks);
     copy.leaders = this.leaders.clone();
     return copy;
   }
@@ -125,7 +125,7 @@ class LockExclusive extends CheckBase {
     if (!this.leads(event)) return;
     this.evaluations++;
     this.judge(event, record, report);
-    this.held.set(key, {
+    this.heldLocks.set(key, {
       startTs,
       store,
       region,
@@ -136,9 +136,9 @@ class LockExclusive extends CheckBase {
 
   private judge(claim: Claim, record: TraceRecord, report: ReportViolation): void {
     const { key, startTs, store, region } = claim;
-    const lock = this.held.get(key);
+    const lock = this.heldLocks.get(key);
     if (lock === undefined || lock.startTs === startTs || !this.leads(claim)) return;
-    this.held.delete(key);
+    this.heldLocks.delete(key);
     report(
       this.violation(record, region, store, ['lock-exclusive.taken', store, key, startTs, lock.startTs]),
     );
@@ -149,7 +149,7 @@ class LockExclusive extends CheckBase {
   }
 
   private release({ key, startTs }: { readonly key: string; readonly startTs: Ts }): void {
-    if (this.held.get(key)?.startTs === startTs) this.held.delete(key);
+    if (this.heldLocks.get(key)?.startTs === startTs) this.heldLocks.delete(key);
   }
 
   private advance(
@@ -157,39 +157,40 @@ class LockExclusive extends CheckBase {
     from: Held['kept'],
     kept: Held['kept'],
   ): void {
-    const lock = this.held.get(key);
-    if (lock?.startTs === startTs && lock.kept === from) this.held.set(key, { ...lock, kept });
+    const lock = this.heldLocks.get(key);
+    if (lock?.startTs === startTs && lock.kept === from) this.heldLocks.set(key, { ...lock, kept });
   }
 
   private excuse(isLost: (lock: Held) => boolean): void {
-    for (const [key, lock] of this.held) if (lock.kept !== 'committed' && isLost(lock)) this.held.delete(key);
+    for (const [key, lock] of this.heldLocks)
+      if (lock.kept !== 'committed' && isLost(lock)) this.heldLocks.delete(key);
   }
 
   private onRegion({ region, startKey, endKey, version, reason }: EventOf<'region.updated'>): void {
-    const { leader = 0, version: known = -1 } = this.regions.get(region) ?? {};
-    if (version <= known) return;
+    const { leader = 0, version: knownVersion = -1 } = this.regions.get(region) ?? {};
+    if (version <= knownVersion) return;
     this.regions.set(region, { startKey, endKey, version, leader });
     if (reason === 'commit-merge') this.leaders.raise(startKey, endKey, leader, () => true);
   }
 
   private onElected({ region, store }: EventOf<'raft.role-changed'>): void {
-    const known = this.regions.get(region);
-    if (known === undefined) return;
-    this.regions.set(region, { ...known, leader: store });
-    this.leaders.raise(known.startKey, known.endKey, store, () => true);
-    for (const [key, lock] of this.held) {
+    const knownRegion = this.regions.get(region);
+    if (knownRegion === undefined) return;
+    this.regions.set(region, { ...knownRegion, leader: store });
+    this.leaders.raise(knownRegion.startKey, knownRegion.endKey, store, () => true);
+    for (const [key, lock] of this.heldLocks) {
       if (!this.isIn(key, region)) continue;
       // The first leader of a Region created by a split inherits the in-memory locks of its own store.
       const isKept =
-        lock.kept === 'committed' || store === (known.leader === 0 ? lock.store : lock.transferee);
-      if (isKept) this.held.set(key, { ...lock, store, region, transferee: 0 });
-      else this.held.delete(key);
+        lock.kept === 'committed' || store === (knownRegion.leader === 0 ? lock.store : lock.transferee);
+      if (isKept) this.heldLocks.set(key, { ...lock, store, region, transferee: 0 });
+      else this.heldLocks.delete(key);
     }
   }
 
   private isIn(key: string, region: RegionId): boolean {
-    const known = this.regions.get(region);
-    return known !== undefined && rangeContains(known, encodeRawKey(key));
+    const knownRegion = this.regions.get(region);
+    return knownRegion !== undefined && rangeContains(knownRegion, encodeRawKey(key));
   }
 }
 

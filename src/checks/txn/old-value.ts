@@ -68,11 +68,11 @@ class OldValue extends CheckBase {
       this.judge({ ...event, oldValue }, ({ ts }) => ts === event.ts, record, report);
     } else if (event.kind === 'cdc.sent-txn' && event.what === 'prewrite' && this.regions.has(event.region)) {
       if (this.judge(event, ({ startTs }) => startTs === event.startTs, record, report)) return;
-      const known = this.keys.get(event.key) ?? NEW_KEY;
-      const others = known.prewritten.filter(
+      const keyState = this.keys.get(event.key) ?? NEW_KEY;
+      const others = keyState.prewritten.filter(
         ({ oldValue, startTs }) => startTs === event.startTs && oldValue !== event.oldValue,
       );
-      this.keys.set(event.key, { ...known, prewritten: [...others, event] });
+      this.keys.set(event.key, { ...keyState, prewritten: [...others, event] });
     }
   }
 
@@ -90,12 +90,12 @@ class OldValue extends CheckBase {
     applied: FirstApplyOfWrite,
     report: ReportViolation,
   ): void {
-    const known = this.keys.get(key) ?? NEW_KEY;
+    const keyState = this.keys.get(key) ?? NEW_KEY;
     this.keys.set(key, {
-      versions: [...known.versions.slice(1 - VERSIONS_MAX), { startTs, ts, value }],
+      versions: [...keyState.versions.slice(1 - VERSIONS_MAX), { startTs, ts, value }],
       prewritten: [],
     });
-    for (const sent of known.prewritten)
+    for (const sent of keyState.prewritten)
       this.judge(sent, (each) => each.startTs === sent.startTs, applied, report);
   }
 
@@ -109,16 +109,16 @@ class OldValue extends CheckBase {
     const { store, region, key, oldValue } = sent;
     const { versions } = this.keys.get(key) ?? NEW_KEY;
     const index = versions.findIndex(isOwn);
-    const [before, own] = [versions[index - 1], versions[index]];
-    if (own === undefined) return false;
-    if (before === undefined || own.ts <= this.collectedTo) return true;
+    const [before, ownVersion] = [versions[index - 1], versions[index]];
+    if (ownVersion === undefined) return false;
+    if (before === undefined || ownVersion.ts <= this.collectedTo) return true;
     this.evaluations++;
     if (before.value !== oldValue) {
       const says = [
         'old-value.wrong',
         store,
         key,
-        own.ts,
+        ownVersion.ts,
         ...shortValuePair(oldValue, before.value),
         before.ts,
       ] as const;

@@ -99,8 +99,8 @@ class SafeTsSound extends CheckBase {
   /** Sets a replica's applied index. The replica may not be known yet, because a snapshot is traced before the range that it brings. */
   private setApplied({ region, store }: Pick<Replica, 'region' | 'store'>, applied: number): void {
     const name = nameOf({ region, store });
-    const known = this.replicas.get(name) ?? { region, store, startKey: '', endKey: '', version: 0 };
-    this.replicas.set(name, { ...known, applied });
+    const replica = this.replicas.get(name) ?? { region, store, startKey: '', endKey: '', version: 0 };
+    this.replicas.set(name, { ...replica, applied });
   }
 
   private onClaim(

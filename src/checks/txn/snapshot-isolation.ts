@@ -110,28 +110,35 @@ class SnapshotIsolation extends CheckBase {
   ): void {
     const { key, startTs, ts, value } = step;
     const name = `${step.cluster} ${key}`;
-    const known = this.keys.get(name) ?? NEW_KEY;
-    const seenTs = known.lockers.findLast((each) => each.startTs === startTs)?.forUpdateTs ?? startTs;
-    for (const other of known.versions) {
+    const keyState = this.keys.get(name) ?? NEW_KEY;
+    const seenTs = keyState.lockers.findLast((each) => each.startTs === startTs)?.forUpdateTs ?? startTs;
+    for (const other of keyState.versions) {
       if (other.startTs === startTs) continue;
       this.evaluations++;
       // It is a lost update if both transactions wrote the key, and each read it at a timestamp before the other's commit.
       if (other.ts <= seenTs || ts <= other.seenTs) continue;
-      const both = [startTs, ts, other.startTs, other.ts] as const;
-      const says = ['snapshot-isolation.lost-update', key, ...both] as const;
+      const timestamps = [startTs, ts, other.startTs, other.ts] as const;
+      const says = ['snapshot-isolation.lost-update', key, ...timestamps] as const;
       report(this.violation(applied, step.region, step.store, says));
     }
     this.evaluations++;
-    if (ts <= known.readTs && startTs !== known.readTs) {
-      const says = ['snapshot-isolation.past-changed', key, ts, known.reader, known.readTs] as const;
+    if (ts <= keyState.readTs && startTs !== keyState.readTs) {
+      const says = ['snapshot-isolation.past-changed', key, ts, keyState.reader, keyState.readTs] as const;
       report(this.violation(applied, step.region, step.store, says));
     }
-    const versions = [...known.versions.filter((other) => other.ts !== ts), { startTs, seenTs, ts, value }];
+    const versions = [
+      ...keyState.versions.filter((other) => other.ts !== ts),
+      { startTs, seenTs, ts, value },
+    ];
     versions.sort((a, b) => a.ts - b.ts);
     const replacedUs = (physicalMs(ts) - physicalMs(versions[1]?.ts ?? ts)) * US_PER_MS;
     const isWanted = this.stalenessUs !== null && replacedUs <= this.stalenessUs + READ_LASTS_US;
     const cut = versions.length > VERSIONS_MAX && !isWanted;
-    this.keys.set(name, { ...known, versions: cut ? versions.slice(1) : versions, cut: cut || known.cut });
+    this.keys.set(name, {
+      ...keyState,
+      versions: cut ? versions.slice(1) : versions,
+      cut: cut || keyState.cut,
+    });
   }
 
   private onRead(
@@ -142,28 +149,28 @@ class SnapshotIsolation extends CheckBase {
     const readTs = event.kind === 'txn.read' ? event.startTs : event.forUpdateTs;
     event.keys.forEach((key, i) => {
       const name = `${clusterOf(event.client)} ${key}`;
-      const known = this.keys.get(name) ?? NEW_KEY;
-      let seen: Version | null = null;
-      for (const version of known.versions) if (version.ts <= readTs) seen = version;
-      if (seen !== null || !known.cut) {
+      const keyState = this.keys.get(name) ?? NEW_KEY;
+      let visibleVersion: Version | null = null;
+      for (const version of keyState.versions) if (version.ts <= readTs) visibleVersion = version;
+      if (visibleVersion !== null || !keyState.cut) {
         this.evaluations++;
         const got = event.values[i] ?? null;
-        const expected = seen?.value ?? null;
+        const expected = visibleVersion?.value ?? null;
         if (got !== expected) {
           const read = [event.client, key, readTs] as const;
-          const versions = [...shortValuePair(got, expected), seen?.ts ?? TS_ZERO] as const;
+          const versions = [...shortValuePair(got, expected), visibleVersion?.ts ?? TS_ZERO] as const;
           const says = ['snapshot-isolation.wrong-version', ...read, ...versions] as const;
           report(this.violation(record, 0, 0, says));
         }
       } else if (isReadClient(event.client)) this.skipped++;
-      const read = readTs > known.readTs ? { ...known, readTs, reader: event.client } : known;
+      const read = readTs > keyState.readTs ? { ...keyState, readTs, reader: event.client } : keyState;
       if (event.kind === 'txn.read-for-update') {
         const lockers = [
-          ...known.lockers.slice(1 - LOCKERS_MAX),
+          ...keyState.lockers.slice(1 - LOCKERS_MAX),
           { startTs: event.startTs, forUpdateTs: readTs },
         ];
         this.keys.set(name, { ...read, lockers });
-      } else if (read !== known) this.keys.set(name, read);
+      } else if (read !== keyState) this.keys.set(name, read);
     });
   }
 }

@@ -139,37 +139,37 @@ function onlyForHunt(flag: Flag): Flag {
  */
 async function benchCommand(args: Args, io: Io, deps: CliDependencies): Promise<Result<number>> {
   const chosen = args.positional[0];
-  const only = BENCH_NAMES.find((name) => name === chosen);
-  if (chosen !== undefined && only === undefined)
+  const selectedBench = BENCH_NAMES.find((name) => name === chosen);
+  if (chosen !== undefined && selectedBench === undefined)
     return fail(
       `no benchmark ${JSON.stringify(chosen)}${didYouMean(chosen, BENCH_NAMES)}; there are ${BENCH_NAMES.join(', ')}`,
     );
-  const foreign = (only === HUNT ? ['--runs', '--seconds'] : Object.keys(HUNT_SEARCH_FLAGS)).find((flag) =>
-    args.has(flag),
+  const foreign = (selectedBench === HUNT ? ['--runs', '--seconds'] : Object.keys(HUNT_SEARCH_FLAGS)).find(
+    (flag) => args.has(flag),
   );
   if (foreign !== undefined)
-    return fail(`bench: ${foreign} is ${only === HUNT ? 'not' : 'only'} for bench hunt`);
-  if (only === HUNT) return benchHunt(args, io, deps);
+    return fail(`bench: ${foreign} is ${selectedBench === HUNT ? 'not' : 'only'} for bench hunt`);
+  if (selectedBench === HUNT) return benchHunt(args, io, deps);
   if (args.positional.length > 1)
     return fail(`bench: too much: ${JSON.stringify(args.positional.at(-1))}; it takes one benchmark`);
   const size = readSize(args);
   if (!size.ok) return size;
   const { runs, seconds } = size.value;
 
-  const study = STUDIES[only ?? ''];
+  const study = STUDIES[selectedBench ?? ''];
   if (study !== undefined) return study(args.has('--json'), io, deps, runs);
   const calibration = median(Array.from({ length: runs }, () => calibrate(io.now)));
   const figures: BenchFigure[] = [{ name: CALIBRATION, value: calibration, unit: 'million steps/s' }];
   for (const [name, measure] of Object.entries(BENCHES)) {
-    if (only !== undefined && only !== name) continue;
+    if (selectedBench !== undefined && selectedBench !== name) continue;
     io.err(`measuring ${name} …\n`);
     const measured = await measure(runs, io, deps);
     if (!measured.ok) return measured;
     figures.push(...measured.value);
   }
-  if (only === INSPECT) figures.push(...benchInspect(runs, io, deps));
-  if (only === PLANS) figures.push(...benchPlans(io));
-  if (only === SEEK) {
+  if (selectedBench === INSPECT) figures.push(...benchInspect(runs, io, deps));
+  if (selectedBench === PLANS) figures.push(...benchPlans(io));
+  if (selectedBench === SEEK) {
     const measured = await deps.benchSeek(io.now, seconds, (words) => io.err(`${words}\n`));
     if (!measured.ok) return measured;
     figures.push(...measured.value);
@@ -236,8 +236,8 @@ async function scenarioBench(
 ): Promise<Result<readonly BenchFigure[]>> {
   const reports = await repeat(scenario, runs, io, deps);
   if (!reports.ok) return reports;
-  const rate = (of: (report: Report) => number) =>
-    median(reports.value.map((report) => of(report) / (Math.max(1, report.wallMs ?? 1) / 1_000)));
+  const rate = (countOf: (report: Report) => number) =>
+    median(reports.value.map((report) => countOf(report) / (Math.max(1, report.wallMs ?? 1) / 1_000)));
   return ok([
     { name: `${name}: engine events`, value: rate((report) => report.events), unit: 'events/s' },
     { name: `${name}: committed writes, 3 replicas`, value: rate(committedWrites), unit: 'writes/s' },

@@ -48,12 +48,12 @@ function run(
     COMMIT_SCOPES.map((scope) => streamingClusterSpec(views, { id: scope, scope, ...changes })),
     { id: 'bench-checkpoint', title: '', shows: '', untilUs, commands },
   );
-  const built = deps.createEngine(scenario, { history: false, checks: [] });
-  if (!built.ok) throw new AssertionError(built.error);
+  const engineResult = deps.createEngine(scenario, { history: false, checks: [] });
+  if (!engineResult.ok) throw new AssertionError(engineResult.error);
   const times = COMMIT_SCOPES.map((scope) => new BarrierTimes(scope, rich.name));
-  built.value.onRecord = (record) => times.forEach((each) => each.observe(record));
-  built.value.advance(untilUs);
-  return { times, reports: built.value.report().streaming ?? [] };
+  engineResult.value.onRecord = (record) => times.forEach((each) => each.observe(record));
+  engineResult.value.advance(untilUs);
+  return { times, reports: engineResult.value.report().streaming ?? [] };
 }
 
 /**
@@ -65,8 +65,8 @@ export function compareCheckpointScopes(deps: Engines) {
     { at: FAILS_AT_US, do: 'failActor', view: levels.name },
   ]).reports;
   return run(deps, OVERLOADED_US, COMPARED_US).reports.map(({ scope, views, logKeptBytes }, i) => {
-    const age = (of: { readonly name: string }) =>
-      views.find(({ name }) => name === of.name)?.lagMs?.p50 ?? NaN;
+    const age = (view: { readonly name: string }) =>
+      views.find(({ name }) => name === view.name)?.lagMs?.p50 ?? NaN;
     const restart = failed[i]?.restarts[0];
     return {
       scope,
@@ -116,7 +116,7 @@ export async function benchCheckpoint(json: boolean, io: Io, deps: Engines): Pro
   io.err('measuring four scopes …\n');
   const scopes = compareCheckpointScopes(deps);
   const predictions = predictViewStaleness(deps);
-  const agrees = predictions.every(({ offPercent }) => Math.abs(offPercent) <= TOLERANCE_PERCENT);
+  const isWithinTolerance = predictions.every(({ offPercent }) => Math.abs(offPercent) <= TOLERANCE_PERCENT);
   const ms = (us: number) => (us / US_PER_MS).toFixed(1);
   const sections = [
     formatTable(
@@ -169,8 +169,10 @@ export async function benchCheckpoint(json: boolean, io: Io, deps: Engines): Pro
       [1, 2, 3, 4, 5, 6, 7, 8, 9],
     ),
     'Mean age of the sibling of a busy view, in ms from the barrier: path + upload + commit + notify + frequency × interval / 2.\n' +
-      `The four terms are from another run, with an interval of 1 s. ${agrees ? 'All' : 'NOT all'} predictions are within ${TOLERANCE_PERCENT} %.`,
+      `The four terms are from another run, with an interval of 1 s. ${isWithinTolerance ? 'All' : 'NOT all'} predictions are within ${TOLERANCE_PERCENT} %.`,
   ];
-  await io.out(`${json ? JSON.stringify({ scopes, predictions, agrees }) : sections.join('\n\n')}\n`);
-  return ok(agrees ? 0 : 1);
+  await io.out(
+    `${json ? JSON.stringify({ scopes, predictions, agrees: isWithinTolerance }) : sections.join('\n\n')}\n`,
+  );
+  return ok(isWithinTolerance ? 0 : 1);
 }

@@ -99,11 +99,11 @@ async function rowOf(plan: HuntPlan, state: HuntState): Promise<Row> {
 }
 
 function textOf({ rule, runs, events, found }: Row): string {
-  const by =
+  const findingText =
     found === null
       ? 'not found'
       : `${found.check}${found.guard ? '' : ' (not its guard)'}, from ${found.base}`;
-  return lineOf(rule, String(runs), groupDigits(events), String(found?.steps ?? ''), by);
+  return lineOf(rule, String(runs), groupDigits(events), String(found?.steps ?? ''), findingText);
 }
 
 function lineOf(rule: string, runs: string, events: string, steps: string, by: string): string {

@@ -33,7 +33,7 @@ const SINKS = [
 export function extremeScenario(seed: number): ScenarioDoc {
   const rng = Rng.fromSeed(seed);
   const any = <T>(...choices: T[]): T => choices[rng.below(choices.length)] as T;
-  const some = <T>(count: number, each: (i: number) => T): T[] =>
+  const arrayOf = <T>(count: number, each: (i: number) => T): T[] =>
     Array.from({ length: count }, (_, i) => each(i));
   const bytes = any(1, 16_384, LIMITS.valueBytes);
   const threads = any(8, LIMITS.threads);
@@ -56,15 +56,15 @@ export function extremeScenario(seed: number): ScenarioDoc {
   const scenario = parseScenario({
     ...{ v: 1, id: `extreme-${seed}`, seed, untilUs: '10s' },
     cluster: {
-      stores: some(any(LIMITS.replicas, LIMITS.stores), (i) => ({ az: `az-${(i % 3) + 1}` })),
+      stores: arrayOf(any(LIMITS.replicas, LIMITS.stores), (i) => ({ az: `az-${(i % 3) + 1}` })),
       replicas: any(1, 3, LIMITS.replicas),
-      splitKeys: some(
+      splitKeys: arrayOf(
         any(0, 100, LIMITS.regions - 1),
         (i) => `${String.fromCharCode(97 + (i % 19))}${1_000 + i}`,
       ).toSorted(),
-      captures: some(any(1, LIMITS.captures), () => ({ az: 'az-1' })),
+      captures: arrayOf(any(1, LIMITS.captures), () => ({ az: 'az-1' })),
       recovery: { az: 'az-3' },
-      changefeeds: some(any(0, 1, LIMITS.changefeeds), (i) => ({
+      changefeeds: arrayOf(any(0, 1, LIMITS.changefeeds), (i) => ({
         id: `cf-${i}`,
         spans: any(1, LIMITS.spans),
         ...(sink === null ? {} : { sink }),
@@ -75,7 +75,7 @@ export function extremeScenario(seed: number): ScenarioDoc {
       cdc: { minTsIntervalUs: any(1_000, 100_000) },
       ticdc: { safeIntervalUs: 0, ownerTickUs: 10_000, processorTickUs: 10_000 },
     },
-    workload: some(isBank ? 1 : any(1, 1, LIMITS.workloads), (i) => ({
+    workload: arrayOf(isBank ? 1 : any(1, 1, LIMITS.workloads), (i) => ({
       id: `w${i}`,
       threads,
       startAtUs: any(0, 200_000),
@@ -89,14 +89,14 @@ export function extremeScenario(seed: number): ScenarioDoc {
 /** Runs a scenario, and returns when it stopped and its memory then: the bytes that the engine counted, and those on the heap. */
 export function measureMemory(scenario: ScenarioDoc): { at: number; counted: number; real: number } {
   const run = { at: 0, counted: 0 };
-  const real = retainedHeapBytes(() => {
-    const built = createEngine(scenario, { history: false, memoryBytes: BENCH_MEMORY_BUDGET_BYTES });
-    const engine = must(built.ok ? built.value : null, 'an engine');
+  const measuredBytes = retainedHeapBytes(() => {
+    const engineResult = createEngine(scenario, { history: false, memoryBytes: BENCH_MEMORY_BUDGET_BYTES });
+    const engine = must(engineResult.ok ? engineResult.value : null, 'an engine');
     run.at = engine.advance(scenario.untilUs, ITEMS_MAX).at;
     run.counted = engine.memoryBytes;
     return engine;
   });
-  return { ...run, real: must(real, 'a garbage collector') };
+  return { ...run, real: must(measuredBytes, 'a garbage collector') };
 }
 
 /** `bench memory`: searches for the scenarios that use the most memory, compared with their budget. */

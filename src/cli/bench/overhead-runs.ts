@@ -89,9 +89,12 @@ export function sampleOverhead(
   deps: Pick<CliDependencies, 'createEngine'>,
 ): Result<OverheadMetrics> {
   const runUs = WARM_UP_US + windowUs;
-  const built = deps.createEngine(overheadScenario(setup, seed, runUs), { history: false, checks: [] });
-  if (!built.ok) return built;
-  const engine = built.value;
+  const engineResult = deps.createEngine(overheadScenario(setup, seed, runUs), {
+    history: false,
+    checks: [],
+  });
+  if (!engineResult.ok) return engineResult;
+  const engine = engineResult.value;
   const writesUs: number[] = [];
   const waitsUs: number[] = [];
   let answered = 0;
@@ -140,12 +143,12 @@ export function overheadPercent({ throughputRatio, p99Ratio }: MetricsWithRatios
 
 /** Returns the median of each metric over several runs. */
 export function medianMetrics(runs: readonly OverheadMetrics[]): OverheadMetrics {
-  const of = (name: keyof OverheadMetrics): number => median(runs.map((run) => run[name]));
+  const medianOf = (name: keyof OverheadMetrics): number => median(runs.map((run) => run[name]));
   return {
-    opsPerS: of('opsPerS'),
-    p50Ms: of('p50Ms'),
-    p99Ms: of('p99Ms'),
-    beforeProposeMs: of('beforeProposeMs'),
-    beforeProposeP99Ms: of('beforeProposeP99Ms'),
+    opsPerS: medianOf('opsPerS'),
+    p50Ms: medianOf('p50Ms'),
+    p99Ms: medianOf('p99Ms'),
+    beforeProposeMs: medianOf('beforeProposeMs'),
+    beforeProposeP99Ms: medianOf('beforeProposeP99Ms'),
   };
 }

@@ -66,22 +66,22 @@ export function measureCurve(
   measure: (value: number) => Result<MetricsWithRatios>,
 ): Result<OverheadCurve> {
   const points: SweepPoint[] = [];
-  let within: number | null = null;
+  let lastWithinLimit: number | null = null;
   let beyond: number | null = null;
   for (let step = 0, bisections = 0; bisections < BISECTIONS;) {
     if (beyond !== null) bisections++;
     const value: number | undefined =
-      beyond === null ? steps[step++] : Math.round(Math.sqrt((within ?? beyond) * beyond));
-    if (value === undefined || value === within || value === beyond) break;
+      beyond === null ? steps[step++] : Math.round(Math.sqrt((lastWithinLimit ?? beyond) * beyond));
+    if (value === undefined || value === lastWithinLimit || value === beyond) break;
     const measured = measure(value);
     if (!measured.ok) return measured;
     points.push({ value, ...measured.value });
-    if (overheadPercent(measured.value) < OVERHEAD_GOAL_PERCENT) within = value;
+    if (overheadPercent(measured.value) < OVERHEAD_GOAL_PERCENT) lastWithinLimit = value;
     else beyond = value;
   }
   return ok({
     points: points.toSorted((a, b) => a.value - b.value),
-    crossing: beyond === null ? null : { within, beyond },
+    crossing: beyond === null ? null : { within: lastWithinLimit, beyond },
   });
 }
 
@@ -90,10 +90,10 @@ export function overheadSweeps(
   io: Io,
   deps: CliDependencies,
 ): Result<readonly OverheadSweep[]> {
-  const known = new Map<string, OverheadMetrics>();
+  const metricsCache = new Map<string, OverheadMetrics>();
   const figuresOf = (setup: OverheadSetup): Result<OverheadMetrics> => {
     const name = JSON.stringify(setup);
-    const before = known.get(name);
+    const before = metricsCache.get(name);
     if (before !== undefined) return ok(before);
     const windowUs = Math.max(WINDOW_MIN_US, Math.floor(THREAD_TIME_US / setup.threads));
     const runs: OverheadMetrics[] = [];
@@ -103,7 +103,7 @@ export function overheadSweeps(
       runs.push(run.value);
     }
     const figures = medianMetrics(runs);
-    known.set(name, figures);
+    metricsCache.set(name, figures);
     return ok(figures);
   };
   const axes = [
@@ -125,8 +125,8 @@ export function overheadSweeps(
           : { build, threads: CLIENT_THREADS, costs: { [varies]: value } };
       const base = figuresOf({ build: 'off', threads: setup.threads });
       if (!base.ok) return base;
-      const own = figuresOf(setup);
-      return own.ok ? ok(compareWithBaseline(own.value, base.value)) : own;
+      const setupMetrics = figuresOf(setup);
+      return setupMetrics.ok ? ok(compareWithBaseline(setupMetrics.value, base.value)) : setupMetrics;
     });
     if (!curve.ok) return curve;
     sweeps.push({ build, varies, ...curve.value });

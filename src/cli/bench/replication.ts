@@ -135,7 +135,7 @@ export async function benchReplication(
   deps: CliDependencies,
 ): Promise<Result<number>> {
   const standard = BENCH_REPLICA_PLACEMENTS[STANDARD_PLACEMENT] as ReplicaPlacement;
-  const wanted: readonly { placement: ReplicaPlacement; valueBytes: number; mode?: Mode }[] = [
+  const benchCases: readonly { placement: ReplicaPlacement; valueBytes: number; mode?: Mode }[] = [
     ...BENCH_REPLICA_PLACEMENTS.map((placement) => ({ placement, valueBytes: STANDARD_SIZE as number })),
     ...SIZES.filter((size) => size !== STANDARD_SIZE).map((valueBytes) => ({
       placement: standard,
@@ -144,7 +144,7 @@ export async function benchReplication(
     ...OTHER_MODES.map((mode) => ({ placement: standard, valueBytes: STANDARD_SIZE, mode })),
   ];
   const rows: Row[] = [];
-  for (const { placement, valueBytes, mode: other = 'broadcast' } of wanted) {
+  for (const { placement, valueBytes, mode: other = 'broadcast' } of benchCases) {
     io.err(`measuring ${placement.name}, ${valueBytes} B, ${other} …\n`);
     const reports: Report[] = [];
     for (const mode of ['leader', other] as const) {

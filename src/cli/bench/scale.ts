@@ -64,10 +64,10 @@ async function compared(
 ): Promise<Result<number>> {
   // Keep one engine alive. Otherwise V8 would collect the shapes of its classes, and with them all compiled code, so no round would be
   // warm.
-  const kept = playedTo(cases[0][1].untilUs, cases[0][1], deps);
+  const keepAliveEngine = playedTo(cases[0][1].untilUs, cases[0][1], deps);
   // The first round compiles the code and is not counted.
   const [, ...rounds] = Array.from({ length: runs + 1 }, () => cases.map((each) => cpuMsPerS(each, deps)));
-  assert(kept.ended, 'an engine outlives the rounds');
+  assert(keepAliveEngine.ended, 'an engine outlives the rounds');
   const rows = cases.map(([name], i) => {
     const ratios = rounds.map((round) => (round[i] ?? 0) / (round[i - 1] ?? 1));
     return {
@@ -103,8 +103,8 @@ function cpuMsPerS([, scenario, fromUs = SETTLED_US]: Case, deps: CliDependencie
 }
 
 function playedTo(at: number, scenario: ScenarioDoc, deps: CliDependencies) {
-  const built = deps.createEngine(scenario, { history: false });
-  const engine = must(built.ok ? built.value : null, 'an engine');
+  const engineResult = deps.createEngine(scenario, { history: false });
+  const engine = must(engineResult.ok ? engineResult.value : null, 'an engine');
   engine.advance(at);
   return engine;
 }

@@ -29,9 +29,9 @@ export async function benchSeek(
   const scenario = { ...largeBenchScenario(), untilUs: seconds * US_PER_S };
   const bare = runBare(scenario, now, note);
   if (!bare.ok) return bare;
-  const kept = runWhole(scenario, true, now, note);
-  if (!kept.ok) return kept;
-  const { engine, heapBytes, wallMs } = kept.value;
+  const runWithHistory = runWhole(scenario, true, now, note);
+  if (!runWithHistory.ok) return runWithHistory;
+  const { engine, heapBytes, wallMs } = runWithHistory.value;
   const { fingerprint } = engine;
   const keyframes = must(engine.keyframes, 'keyframes of an engine with history');
   const moments = Rng.fromSeed(1);
@@ -86,9 +86,9 @@ function runWhole(
   note: (words: string) => void,
 ): Result<Ran> {
   const beforeBytes = usedBytes();
-  const built = createEngine(scenario, { history, memoryBytes: Infinity });
-  if (!built.ok) return built;
-  const engine = built.value;
+  const engineResult = createEngine(scenario, { history, memoryBytes: Infinity });
+  if (!engineResult.ok) return engineResult;
+  const engine = engineResult.value;
   const startedMs = now();
   while (!engine.ended) {
     engine.advance(Math.min(scenario.untilUs, engine.at + PORTION_US));

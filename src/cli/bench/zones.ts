@@ -110,9 +110,9 @@ export function measureZoneTableCost(
   regions: number,
   deps: Pick<CliDependencies, 'createEngine'>,
 ): Result<Row> {
-  const built = deps.createEngine(zonesScenario(home, regions), { history: false, checks: [] });
-  if (!built.ok) return built;
-  const engine = built.value;
+  const engineResult = deps.createEngine(zonesScenario(home, regions), { history: false, checks: [] });
+  if (!engineResult.ok) return engineResult;
+  const engine = engineResult.value;
   engine.advance(CALM_US);
   const before = engine.report().replication.zoneNews;
   engine.advance(SPLIT_US);
@@ -137,9 +137,9 @@ export function measureZoneTableCost(
 export async function benchZones(json: boolean, io: Io, deps: CliDependencies): Promise<Result<number>> {
   const rows: Row[] = [];
   for (const regions of SIZES)
-    for (const home of HOMES) {
-      io.err(`measuring ${regions} Regions, zones in each ${home} …\n`);
-      const row = measureZoneTableCost(home, regions, deps);
+    for (const zoneHolder of HOMES) {
+      io.err(`measuring ${regions} Regions, zones in each ${zoneHolder} …\n`);
+      const row = measureZoneTableCost(zoneHolder, regions, deps);
       if (!row.ok) return row;
       rows.push(row.value);
     }

@@ -233,8 +233,9 @@ function readWhole(args: Args, flag: string, least: number, standard: number): R
   if (text === null) return ok(standard);
   if (/^\d{1,15}$/.test(text) && Number(text) >= least) return ok(Number(text));
   const amounts: Readonly<Record<string, string>> = { '--budget': 'events', '--cpu': 'seconds' };
-  const what = flag in amounts ? `a number of ${amounts[flag]}, such as ${standard}` : 'a whole number';
-  return fail(`${flag}: expected ${what}, got ${JSON.stringify(text)}`);
+  const expectedText =
+    flag in amounts ? `a number of ${amounts[flag]}, such as ${standard}` : 'a whole number';
+  return fail(`${flag}: expected ${expectedText}, got ${JSON.stringify(text)}`);
 }
 
 function readGoal(text: string | null): Result<RunCondition> {

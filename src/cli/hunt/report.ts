@@ -205,11 +205,11 @@ function stepLines(
   lead: string,
   { commands, commandsBeforeShrinking: before }: FailureSummary,
 ): readonly string[] {
-  const needs =
+  const commandsText =
     commands.length === 0
       ? 'It takes no command.'
       : `It takes ${countWithNoun(commands.length, 'command')}${before > commands.length ? ` of the ${before} it had` : ''}:`;
-  return [`${lead} ${needs}`, ...commands.map((command) => `    ${command}`)];
+  return [`${lead} ${commandsText}`, ...commands.map((command) => `    ${command}`)];
 }
 
 function harmLines({ runs, found }: NonNullable<HuntReport['harm']>, stopped: boolean): readonly string[] {
@@ -263,14 +263,14 @@ function triedLines({ tried, stopped, next }: HuntReport): readonly string[] {
   const reached = COVERAGE_POINT_IDS.length - never.length;
   const actions = Object.entries(tried.deeds).sort(([, a], [, b]) => b - a);
 
-  const more =
+  const overflowText =
     actions.length > ACTIONS_SHOWN
       ? `, and ${countWithNoun(actions.length - ACTIONS_SHOWN, 'other kind')}`
       : '';
   return [
     `${stopped ? 'Stopped. ' : ''}Nothing found in ${countWithNoun(runs, 'run')} (${groupDigits(events)} events): ${judged} judged to the end, ${reached} of ${COVERAGE_POINT_IDS.length} coverage points reached.`,
 
-    ...(actions.length > 0 ? [`    commands: ${list(actions.slice(0, ACTIONS_SHOWN))}${more}`] : []),
+    ...(actions.length > 0 ? [`    commands: ${list(actions.slice(0, ACTIONS_SHOWN))}${overflowText}`] : []),
     ...(notAtRest.length > 0 ? [`    did not come to rest: ${countWithNoun(notAtRest.length, 'run')}`] : []),
     `That proves nothing. To hunt on, repeat the command with --from ${next}.`,
   ];

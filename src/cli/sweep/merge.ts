@@ -38,7 +38,7 @@ export async function mergeShardReports(
     if (!read.ok) return read;
     for (const shardReport of read.value) shardReports.push(shardReport);
   }
-  const from = shardReports.reduce((least, { report }) => Math.min(least, report.coverage.from), Infinity);
+  const from = shardReports.reduce((lowest, { report }) => Math.min(lowest, report.coverage.from), Infinity);
   const problem = foreign(shardReports) ?? gapOrOverlap(shardReports, from);
   if (problem !== null) return fail(`sweep merge: ${problem}`);
   const totals = new SweepTotals();
@@ -63,8 +63,8 @@ export async function mergeShardReports(
 /** Parses a file of shard reports: either one JSON report in any layout, or one report on each line. */
 function shardReportsIn(path: string, text: string): Result<ShardReport[]> {
   if (text.trim() === '') return fail(`${path}: is empty, expected what \`sweep --json\` prints`);
-  const whole = parsed(text);
-  const values = whole === undefined ? text.trim().split('\n').map(parsed) : [whole];
+  const wholeDocument = parsed(text);
+  const values = wholeDocument === undefined ? text.trim().split('\n').map(parsed) : [wholeDocument];
   const shardReports: ShardReport[] = [];
   for (const [i, value] of values.entries()) {
     const name = values.length === 1 ? path : `${path}, line ${i + 1}`;
@@ -100,12 +100,12 @@ function identityOf({ scenario, nemesis, mix, coverage }: SweepReport): Readonly
 
 function foreign(shardReports: readonly ShardReport[]): string | null {
   const first = must(shardReports[0], 'a report');
-  const wanted = identityOf(first.report);
+  const expectedIdentity = identityOf(first.report);
   for (const { name, report } of shardReports) {
-    for (const [what, value] of Object.entries(identityOf(report))) {
-      const [one, other] = [JSON.stringify(wanted[what]), JSON.stringify(value)];
+    for (const [field, value] of Object.entries(identityOf(report))) {
+      const [one, other] = [JSON.stringify(expectedIdentity[field]), JSON.stringify(value)];
       if (one !== other)
-        return `${first.name} and ${name} are of different sweeps: ${what} is ${one} in one and ${other} in the other`;
+        return `${first.name} and ${name} are of different sweeps: ${field} is ${one} in one and ${other} in the other`;
     }
   }
   return null;
@@ -139,11 +139,13 @@ function gapOrOverlap(shardReports: readonly ShardReport[], from: number): strin
   }
   const missing = shard.of - lastOf.size;
   if (missing === 0) return null;
-  const named: string[] = [];
-  for (let index = 0; named.length < Math.min(missing, 5); index++)
-    if (!lastOf.has(index)) named.push(`${index}/${shard.of}`);
-  const more = missing > named.length ? ` and ${missing - named.length} more` : '';
-  return missing === 1 ? `shard ${named[0]} is missing` : `shards ${named.join(', ')}${more} are missing`;
+  const missingShards: string[] = [];
+  for (let index = 0; missingShards.length < Math.min(missing, 5); index++)
+    if (!lastOf.has(index)) missingShards.push(`${index}/${shard.of}`);
+  const overflowText = missing > missingShards.length ? ` and ${missing - missingShards.length} more` : '';
+  return missing === 1
+    ? `shard ${missingShards[0]} is missing`
+    : `shards ${missingShards.join(', ')}${overflowText} are missing`;
 }
 
 const WHOLE = v.pipe(v.number(), v.safeInteger(), v.minValue(0));

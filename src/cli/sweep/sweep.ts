@@ -162,8 +162,8 @@ async function runSweep(
   if (complete || stop?.aborted !== true) return ok(exitCodeOfSweep(report, args.has('--strict')));
   const flags = Object.keys(SWEEP_FLAGS).filter((flag) => flag !== '--seeds');
   const words = ['sweep', ...args.positional, '--seeds', `${next}..${to}`, ...flagsToArgv(args, flags)];
-  const again = quoteForShell([...(io.program ?? ['raftide']), ...words.map(withoutSecretsInText)]);
-  io.err(`interrupted after ${totals.seeds} of ${count} seeds; go on with:\n    ${again}\n`);
+  const resumeCommand = quoteForShell([...(io.program ?? ['raftide']), ...words.map(withoutSecretsInText)]);
+  io.err(`interrupted after ${totals.seeds} of ${count} seeds; go on with:\n    ${resumeCommand}\n`);
   return ok(Number(stop.reason));
 }
 

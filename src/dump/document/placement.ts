@@ -40,31 +40,31 @@ export function scenarioPlacementRules(
     open = rulesOf(representative).map((rule, index) => {
       const run = open[index]?.rule === rule ? open[index] : undefined;
       if (run !== undefined) return Object.assign(run, { to: position });
-      const begun = { rule, index, from: position, to: position };
-      runs.push(begun);
-      return begun;
+      const newRun = { rule, index, from: position, to: position };
+      runs.push(newRun);
+      return newRun;
     });
   }
 
-  const asked = runs.flatMap(({ rule }) => [
+  const labelKeys = runs.flatMap(({ rule }) => [
     ...(rule.locationLabels ?? []),
     ...(rule.constraints ?? []).map(({ key }) => key),
   ]);
   const exclusive = [...imported.stores.values()].flatMap(({ labels }) =>
     [...labels.keys()].filter((key) => /^(?:engine|exclusive|\$.*)$/.test(key)),
   );
-  const keys = unique([...asked.map((key) => key.toLowerCase()), ...exclusive]);
+  const keys = unique([...labelKeys.map((key) => key.toLowerCase()), ...exclusive]);
   const isZone = (key: string): boolean => zoneOf !== null && key === imported.zoneLabel;
-  const keyOf = (given: string): string => {
-    const key = given.toLowerCase();
+  const keyOf = (rawKey: string): string => {
+    const key = rawKey.toLowerCase();
     if (isZone(key)) return 'zone';
     return COMMON_LABELS.includes(key)
       ? key
       : `${key.startsWith('$') ? '$' : ''}label-${keys.indexOf(key) + 1}`;
   };
   const numbers = new Map<string, number>();
-  const valueOf = (key: string, given: string): string => {
-    const value = given.toLowerCase();
+  const valueOf = (key: string, rawValue: string): string => {
+    const value = rawValue.toLowerCase();
     if (key === 'engine' && /^(?:tiflash|tiflash_compute|tikv)$/.test(value)) return value;
     const zone = isZone(key.toLowerCase())
       ? [...imported.zones.keys()].find((name) => name.toLowerCase() === value)
@@ -103,14 +103,14 @@ export function scenarioPlacementRules(
       ...(locationLabels.includes(isolationLevel) ? { isolationLevel: keyOf(isolationLevel) } : {}),
     };
   });
-  const [only, other] = rules;
+  const [firstRule, other] = rules;
   const isPlain =
-    only?.id === 'default' &&
+    firstRule?.id === 'default' &&
     other === undefined &&
-    only.constraints === undefined &&
-    only.count === imported.settings.maxReplicas;
+    firstRule.constraints === undefined &&
+    firstRule.count === imported.settings.maxReplicas;
   if (!isPlain) return { placement: { rules }, labelsOf };
-  const { locationLabels = [], isolationLevel } = only;
+  const { locationLabels = [], isolationLevel } = firstRule;
   // With a single zone, isolation by zone is the same as no isolation.
   const isByZone =
     locationLabels.join() === 'zone' || (locationLabels.length === 0 && imported.zones.size === 1);

@@ -49,17 +49,22 @@ export function groupRegions(
       alone: regions.length,
       groupSize: 1,
     };
-  const alone = notableRegions(imported, limit, dying);
+  const ungroupedRegions = notableRegions(imported, limit, dying);
   // Reserve two simulated Regions for each real Region that stays ungrouped: one for itself, and one because it may split a group in two.
-  const groupSize = Math.ceil((regions.length - alone.size) / (limit - 2 * alone.size));
+  const groupSize = Math.ceil((regions.length - ungroupedRegions.size) / (limit - 2 * ungroupedRegions.size));
   const runs: [Region, ...Region[]][] = [];
   for (const region of regions) {
     const last = runs.at(-1);
-    if (last === undefined || last.length === groupSize || alone.has(region) || alone.has(last[0]))
+    if (
+      last === undefined ||
+      last.length === groupSize ||
+      ungroupedRegions.has(region) ||
+      ungroupedRegions.has(last[0])
+    )
       runs.push([region]);
     else last.push(region);
   }
-  return { groups: arranged(runs, regions), alone: alone.size, groupSize };
+  return { groups: arranged(runs, regions), alone: ungroupedRegions.size, groupSize };
 }
 
 /**
@@ -112,8 +117,8 @@ function arranged(runs: readonly RegionGroup['members'][], all: readonly Region[
   const pending = new Map<string, number>();
   return runs.map((members) => {
     for (const member of members)
-      for (const [what, share] of shares(member, 1, member.written, member.read, member.mib))
-        addCount(pending, what, share);
+      for (const [shareKey, share] of shares(member, 1, member.written, member.read, member.mib))
+        addCount(pending, shareKey, share);
     const totals = [
       members.length,
       sum(members, ({ written }) => written),
@@ -124,7 +129,7 @@ function arranged(runs: readonly RegionGroup['members'][], all: readonly Region[
     const gain = (member: Region): number =>
       sum(shares(member, ...totals), ([what, share]) => share * (2 * (pending.get(what) ?? 0) - share));
     const representative = maxBy(members, gain) ?? members[0];
-    for (const [what, share] of shares(representative, ...totals)) addCount(pending, what, -share);
+    for (const [shareKey, share] of shares(representative, ...totals)) addCount(pending, shareKey, -share);
     return { members, representative };
   });
 }

@@ -32,9 +32,9 @@ export function scaledStoreLimits(
   const share =
     sum(groups, (group) => storeLimitCostOfMove(regionGroupMib(group))) /
       sum(regions, ({ mib }) => storeLimitCostOfMove(mib)) || 1;
-  const scaled = (real = LIFTED_STORE_LIMIT, by = share): number =>
-    settings.usesStoreLimits && real < LIMIT_MAX
-      ? Math.min(LIMIT_MAX, Math.max(1, Math.floor(real * speedup * by * STEPS)) / STEPS)
+  const scaled = (realCostByStore = LIFTED_STORE_LIMIT, by = share): number =>
+    settings.usesStoreLimits && realCostByStore < LIMIT_MAX
+      ? Math.min(LIMIT_MAX, Math.max(1, Math.floor(realCostByStore * speedup * by * STEPS)) / STEPS)
       : LIMIT_MAX;
   // A draining store loses all its replicas, so the ratio of the simulated (grouped) cost of removing them to the real cost can be computed
   // for that store.
@@ -42,13 +42,13 @@ export function scaledStoreLimits(
     const store = stores.get(id);
     return storeLimitCostOfRemoval(mib, store !== undefined && isStoreDown(store, imported));
   };
-  const joined = sumRegionGroupsByStore(groups, costThere);
+  const groupedCostByStore = sumRegionGroupsByStore(groups, costThere);
   const real = sumRegionGroupsByStore(
     regions.map((representative) => ({ members: [representative], representative })),
     costThere,
   );
   const shareOf = (id: number): number =>
-    stores.get(id)?.state === 'Up' ? share : (joined.get(id) ?? 0) / (real.get(id) ?? 0) || share;
+    stores.get(id)?.state === 'Up' ? share : (groupedCostByStore.get(id) ?? 0) / (real.get(id) ?? 0) || share;
   const usual = commonest(tikv.map(({ id }) => storeLimits.get(id)?.addPeer));
   return {
     usual: Math.max(1, Math.floor(scaled(usual))),

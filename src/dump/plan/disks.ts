@@ -34,14 +34,15 @@ export function clusterUsageOf(imported: ImportedCluster, guess: DiskUsageGuess)
       addCount(sizes, id, region.mib);
       addCount(counts, id, 1);
     }
-  const listed = [...imported.stores.values()]
+  const listedStoreIds = [...imported.stores.values()]
     .filter(({ state }) => state !== 'Tombstone')
     .map(({ id }) => id);
-  const stores = sortedUnique([...listed, ...sizes.keys()]).map((id) => {
+  const stores = sortedUnique([...listedStoreIds, ...sizes.keys()]).map((id) => {
     const store = imported.stores.get(id);
     const isGuessed = (store?.used ?? null) === null;
-    const known = diskOfStore(id, imported);
-    const disk = known !== null && isGuessed && guess === 'none' ? { ...known, usedMib: 0 } : known;
+    const knownDisk = diskOfStore(id, imported);
+    const disk =
+      knownDisk !== null && isGuessed && guess === 'none' ? { ...knownDisk, usedMib: 0 } : knownDisk;
     const mib = sizes.get(id) ?? 0;
     return {
       id,
@@ -54,18 +55,18 @@ export function clusterUsageOf(imported: ImportedCluster, guess: DiskUsageGuess)
     };
   });
   const relevant = [false, true].flatMap((engine) => {
-    const alike = stores.filter((store) => store.isTiflash === engine && store.mib > 0);
-    const leastMib = (RELEVANT_SHARE * sum(alike, ({ mib }) => mib)) / alike.length;
-    return alike.filter(({ disk, mib }) => disk !== null && mib >= leastMib);
+    const sameEngineStores = stores.filter((store) => store.isTiflash === engine && store.mib > 0);
+    const leastMib = (RELEVANT_SHARE * sum(sameEngineStores, ({ mib }) => mib)) / sameEngineStores.length;
+    return sameEngineStores.filter(({ disk, mib }) => disk !== null && mib >= leastMib);
   });
   const unmeasured = { onDisk: guess === 'all' ? 1 : 0, isGuessed: true };
   const byStore = stores.map((store): [number, StoreUsage] => {
     // A new or nearly empty store is assumed to compress like the least compressed store of its zone, or else of the cluster.
-    const alike = relevant.filter((other) => other.isTiflash === store.isTiflash);
-    const near = alike.filter(({ zone }) => zone === store.zone);
+    const sameEngineStores = relevant.filter((other) => other.isTiflash === store.isTiflash);
+    const sameZoneStores = sameEngineStores.filter(({ zone }) => zone === store.zone);
     const model = relevant.includes(store)
       ? store
-      : maxBy(near.length > 0 ? near : alike, ({ onDisk }) => onDisk);
+      : maxBy(sameZoneStores.length > 0 ? sameZoneStores : sameEngineStores, ({ onDisk }) => onDisk);
     const { onDisk, isGuessed } = model ?? unmeasured;
     return [
       store.id,

@@ -129,21 +129,21 @@ function unused({ stores, changed, imported, isBalanced }: ClusterChangePlan): C
       constraint.key !== 'engine' && unwanted.some((store) => !meetsConstraints(store, [constraint])),
   );
   const others = idsOf(empty).filter((id) => !reserved.includes(id) && !idsOf(unwanted).includes(id));
-  const staying = (ids: readonly number[], why: Sentence): ClusterFact | false =>
-    ids.length > 0 && makeFact('risk', ['plan.stay-empty', ids], [why], { stores: ids });
+  const stayEmptyFact = (ids: readonly number[], reason: Sentence): ClusterFact | false =>
+    ids.length > 0 && makeFact('risk', ['plan.stay-empty', ids], [reason], { stores: ids });
   const noBalancing: Sentence = imported.settings.isHalted
     ? ['plan.halted']
     : ['plan.no-balancing', runsScheduler('balance-region-scheduler', imported)];
   return [
-    staying(reserved, ['plan.reserved', reserved]),
-    staying(
+    stayEmptyFact(reserved, ['plan.reserved', reserved]),
+    stayEmptyFact(
       idsOf(unwanted),
       unmet === undefined
         ? ['plan.no-rule']
         : ['plan.lack-label', unmet.key, unmet.op, (unmet.values ?? []).join(', ')],
     ),
     isBalanced
-      ? staying(others, ['plan.no-gain'])
+      ? stayEmptyFact(others, ['plan.no-gain'])
       : added.length > 0 && makeFact('risk', noBalancing, [], { stores: idsOf(added) }),
   ];
 }
@@ -173,10 +173,15 @@ function space(plan: ClusterChangePlan): ClusterFact | false {
     return makeFact('unknown', ['plan.no-disks', unknown], [['plan.room-assumed']], { stores: unknown });
   const full = storesThatFillUp(plan);
   if (otherwise !== null) {
-    const lacking = guessed.filter((id) => plan.imported.stores.has(id));
-    return makeFact('unknown', ['plan.no-used', lacking], [full.length > 0 && ['plan.may-fill', full]], {
-      stores: lacking,
-    });
+    const storesWithoutUsage = guessed.filter((id) => plan.imported.stores.has(id));
+    return makeFact(
+      'unknown',
+      ['plan.no-used', storesWithoutUsage],
+      [full.length > 0 && ['plan.may-fill', full]],
+      {
+        stores: storesWithoutUsage,
+      },
+    );
   }
   if (growing.length === 0) return false;
   const filled = growing.filter(({ id }) => full.includes(id));

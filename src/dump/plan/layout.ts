@@ -88,16 +88,17 @@ export class ReplicaLayout {
     old: PlannedReplica | null,
   ): void {
     const { mib } = placed.region;
-    const waits = ({ addsUntil }: PlannedStore): number => Math.max(addsUntil, old?.site.removesUntil ?? 0);
+    const readyTimeOf = ({ addsUntil }: PlannedStore): number =>
+      Math.max(addsUntil, old?.site.removesUntil ?? 0);
     const site = choices.reduce((best, each) =>
-      (waits(each) - waits(best) || each.score - best.score) < 0 ? each : best,
+      (readyTimeOf(each) - readyTimeOf(best) || each.score - best.score) < 0 ? each : best,
     );
     const zones = zonesAmong(choices);
     const leader = leaderStoreOfRegion(placed);
     if (leader.zone !== site.zone && leader.zone !== '' && site.zone !== '') this.likelyCrossZoneMib += mib;
     // Any voter may be the leader by the time of the move, and send the snapshot.
-    const mayCross = ({ site: sender, role: own }: PlannedReplica): boolean =>
-      own !== 'learner' && zones.some(({ zone }) => zone !== sender.zone || zone === '');
+    const mayCross = ({ site: sender, role: senderRole }: PlannedReplica): boolean =>
+      senderRole !== 'learner' && zones.some(({ zone }) => zone !== sender.zone || zone === '');
     if (placed.copies.some(mayCross)) this.crossZoneMib += mib;
     this.largestMib = Math.max(this.largestMib, mib);
     addCount(this.reasons, reason, 1);
@@ -182,15 +183,15 @@ export function zonesNeededForMajority(
 
 /** Returns one of the given stores for each distinct zone among them. */
 function zonesAmong(sites: readonly PlannedStore[]): PlannedStore[] {
-  const found: PlannedStore[] = [];
-  for (const site of sites) if (!found.some(({ zone }) => zone === site.zone)) found.push(site);
-  return found;
+  const onePerZone: PlannedStore[] = [];
+  for (const site of sites) if (!onePerZone.some(({ zone }) => zone === site.zone)) onePerZone.push(site);
+  return onePerZone;
 }
 
 /** Records the zones whose loss would stop the Region while it has the replicas `copies`, as it may during a planned change. */
 export function recordZoneLossRisks(placed: PlannedRegion, copies: readonly PlannedReplica[]): void {
-  const more = zonesNeededForMajority(copies, 'isSilent').filter(
+  const newZones = zonesNeededForMajority(copies, 'isSilent').filter(
     (zone) => !placed.stoppedEver.includes(zone),
   );
-  if (more.length > 0) placed.stoppedEver = [...placed.stoppedEver, ...more];
+  if (newZones.length > 0) placed.stoppedEver = [...placed.stoppedEver, ...newZones];
 }

@@ -17,9 +17,9 @@ export function repairRegionPlacement(layout: ReplicaLayout, settings: ImportedS
   if (settings.isHalted || settings.replicaLimit === 0) return;
   const isolated = new Map<PlacementRule, Set<string>>();
 
-  for (const placed of layout.regions) {
-    if (!hasPlannedLeader(placed)) continue;
-    for (let steps = 0; steps < STEPS_MAX && step(layout, placed, isolated, settings); steps++);
+  for (const plannedRegion of layout.regions) {
+    if (!hasPlannedLeader(plannedRegion)) continue;
+    for (let steps = 0; steps < STEPS_MAX && step(layout, plannedRegion, isolated, settings); steps++);
   }
 }
 
@@ -39,8 +39,8 @@ function step(
   const may = (kind: RepairKind): boolean => settingThatBlocksRepair(kind, settings) === null;
   const { fits, orphans } = layout.fitOf(placed);
   const spare = orphans.at(-1);
-  const isWell = (own: RuleFit<PlannedReplica>): boolean =>
-    isRuleSatisfied(own) && !own.replicas.some(({ staysSilent }) => staysSilent);
+  const isWell = (ruleFit: RuleFit<PlannedReplica>): boolean =>
+    isRuleSatisfied(ruleFit) && !ruleFit.replicas.some(({ staysSilent }) => staysSilent);
   if (spare !== undefined && may('surplus') && (orphans.length > 1 || fits.every(isWell))) {
     layout.drop(placed, spare);
     return true;
@@ -143,9 +143,9 @@ function isolate(
   // Replicas that all differ in the highest location label cannot be isolated any better.
   if (top === undefined || isolationScore(replicas, [top]) === (replicas.length * (replicas.length - 1)) / 2)
     return false;
-  const known = isolated.get(rule) ?? new Set();
+  const isolatedKeys = isolated.get(rule) ?? new Set();
   const key = arrangementOf(own);
-  if (known.has(key) || placed.copies.some(({ site }) => site.isLost)) return false;
+  if (isolatedKeys.has(key) || placed.copies.some(({ site }) => site.isLost)) return false;
   const open = layout.openTo(placed);
   for (const old of replicas.toSorted((a, b) => Number(a.role === 'leader') - Number(b.role === 'leader'))) {
     const choices = storesToImprove(layout.fitOf(placed), own, old, open);
@@ -153,7 +153,7 @@ function isolate(
     layout.copy(placed, choices, old.role, 'isolation', old);
     return true;
   }
-  isolated.set(rule, known.add(key));
+  isolated.set(rule, isolatedKeys.add(key));
   return false;
 }
 

@@ -59,8 +59,10 @@ export function gcLogFacts(imported: ImportedCluster): ConditionalList<ClusterFa
     if (service !== undefined) return tell(line, ['gc.holder', service, ms], [], status, 'risk');
     if (line.kind === 'gc-blocked' && blockerdesc === '')
       return tell(line, ['gc.skipped'], [['gc.stays', ms]], status, 'note');
-    const which: Sentence | false = !imported.whole.has('service-gc-safepoint') && ['gc.which-service'];
-    return tell(line, ['gc.service', ms, ageMs], [which], status, 'risk');
+    const whichServiceHint: Sentence | false = !imported.whole.has('service-gc-safepoint') && [
+      'gc.which-service',
+    ];
+    return tell(line, ['gc.service', ms, ageMs], [whichServiceHint], status, 'risk');
   });
   const problems = [
     ...blocked,
@@ -101,7 +103,7 @@ export function gcLogFacts(imported: ImportedCluster): ConditionalList<ClusterFa
 function lost(line: LogLine, imported: ImportedCluster): ClusterFact | false {
   const code = /Err(?:GCTTLExceeded|SnapshotLostByGC|StartTsBeforeGC)/.exec(line.message)?.[0] ?? '';
   const id = line.fields['changefeed'] ?? /changefeed\(([\w/-]+)\)/.exec(line.message)?.[1] ?? '?';
-  const found = changefeedLostToGcFact(
+  const lostToGcFact = changefeedLostToGcFact(
     id,
     code,
     tsoPhysicalMs(/(?:checkpoint|start)-ts[( ](\d+)/.exec(line.message)?.[1]),
@@ -109,8 +111,8 @@ function lost(line: LogLine, imported: ImportedCluster): ClusterFact | false {
   const changefeed = imported.changefeeds.find((each) => each.id === id);
   if (changefeed?.error.includes(code) === true) return false;
   return (changefeed?.checkpointMs ?? 0) >= (line.atMs ?? Infinity)
-    ? adjustFactForCheckpoints(found, { ...line, fields: { changefeed: id } }, imported)
-    : adjustFactForLogAge(found, line.atMs, imported, 'lasts');
+    ? adjustFactForCheckpoints(lostToGcFact, { ...line, fields: { changefeed: id } }, imported)
+    : adjustFactForLogAge(lostToGcFact, line.atMs, imported, 'lasts');
 }
 
 export function changefeedLostToGcFact(id: string, code: string, checkpointMs: number | null): ClusterFact {

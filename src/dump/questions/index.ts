@@ -148,13 +148,16 @@ function answers(imported: ImportedCluster, topics: typeof ALL_TOPICS, asking: A
 }
 
 function mostUrgent(facts: ClusterFact[]): ClusterFact[] {
-  const rest = facts
+  const overflowFacts = facts
     .sort((a, b) => FINDING_SEVERITIES.indexOf(a.state) - FINDING_SEVERITIES.indexOf(b.state))
     .splice(FACTS_MAX);
-  if (rest[0] === undefined) return facts;
-  const regions = unique(rest.flatMap((each) => each.regions));
-  const stores = unique(rest.flatMap((each) => each.stores));
-  return [...facts, makeFact(rest[0].state, ['more', rest.length], [], { regions, stores })];
+  if (overflowFacts[0] === undefined) return facts;
+  const regions = unique(overflowFacts.flatMap((each) => each.regions));
+  const stores = unique(overflowFacts.flatMap((each) => each.stores));
+  return [
+    ...facts,
+    makeFact(overflowFacts[0].state, ['more', overflowFacts.length], [], { regions, stores }),
+  ];
 }
 
 const OF_CLUSTER: readonly PastedContentKind[] = ['store', 'region', 'servers'];
@@ -163,19 +166,19 @@ function missing(imported: ImportedCluster, isAnswered: boolean): Sentence[] {
   const { kinds, whole, settings } = imported;
   if (imported.isInvented) return withoutFalse([missingZonesNote(imported)]);
   // Ask the user for a missing list, such as the stores, only if it would improve the analysis of something that was pasted.
-  const lacks = (kind: PastedContentKind, wantedBy: readonly PastedContentKind[]): boolean =>
+  const isMissing = (kind: PastedContentKind, wantedBy: readonly PastedContentKind[]): boolean =>
     !whole.has(kind) && wantedBy.some((each) => kinds.has(each));
   return withoutFalse<Sentence>([
     !isAnswered && kinds.has('log') && imported.logs.length === 0 && ['log.quiet'],
     !isAnswered && kinds.size > 0 && ['missing.answer'],
-    lacks('store', OF_CLUSTER) && ['missing.store'],
-    lacks('region', [...OF_CLUSTER, 'config']) && ['missing.region'],
-    lacks('config', OF_CLUSTER) && [
+    isMissing('store', OF_CLUSTER) && ['missing.store'],
+    isMissing('region', [...OF_CLUSTER, 'config']) && ['missing.region'],
+    isMissing('config', OF_CLUSTER) && [
       'missing.config',
       imported.hasRules ? 0 : settings.maxReplicas,
       settings.mergeMib,
     ],
-    lacks('scheduler', ['store', 'scheduler']) && ['missing.scheduler'],
+    isMissing('scheduler', ['store', 'scheduler']) && ['missing.scheduler'],
     whole.has('store') && missingZonesNote(imported),
     imported.changefeeds.length > 0 && imported.nowMs === null && ['missing.time'],
     whole.has('region') && [

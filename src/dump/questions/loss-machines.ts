@@ -29,17 +29,17 @@ export function machineLossFacts(
     working,
     imported,
   );
-  const facts = shared.map(([machine, own]): ClusterFact | false => {
-    const stores = idsOf(own);
+  const facts = shared.map(([machine, machineStores]): ClusterFact | false => {
+    const stores = idsOf(machineStores);
     const regions = stopped.get(machine) ?? [];
-    const cause = causeOf(own, imported);
+    const cause = causeOf(machineStores, imported);
     if (regions.length > 0)
       return makeFact('risk', ['loss.machine', machine, stores, regions.length, isWhole], [cause], {
         ...{ regions, stores },
         ...(isWhole ? { outage: { stores } } : {}),
       });
     if (isWhole || boundsOf === null) return false;
-    const { least, most, all } = boundsOf(own);
+    const { least, most, all } = boundsOf(machineStores);
     const isKept = cause === false && imported.config.has('location-labels');
     return (
       (least > 0 || (most > 0 && !isKept)) &&

@@ -47,11 +47,11 @@ export function storeAndZoneLossFacts(
 
 function answers(region: Region, imported: ImportedCluster): ClusterFact | false {
   const { id, voters, leader } = region;
-  const living = voters.filter((store) => !unresponsiveStoresOf(region, imported).includes(store));
+  const liveVoters = voters.filter((store) => !unresponsiveStoresOf(region, imported).includes(store));
   return (
-    living.includes(leader) &&
+    liveVoters.includes(leader) &&
     !region.lacks?.leader &&
-    makeFact('fine', ['region.answers', id, living.length, voters.length, leader], [], { regions: [id] })
+    makeFact('fine', ['region.answers', id, liveVoters.length, voters.length, leader], [], { regions: [id] })
   );
 }
 
@@ -61,8 +61,8 @@ function zoneLoss(
   working: readonly Region[],
   imported: ImportedCluster,
 ): ClusterFact | false {
-  const dying = new Set(stores);
-  const dies = (store: number): boolean => dying.has(store);
+  const failingStores = new Set(stores);
+  const dies = (store: number): boolean => failingStores.has(store);
   const regions = idsOf(
     working.filter((region) => votersOf(region).some(dies) && !hasMajority(region, imported, dies)),
   );
@@ -91,27 +91,36 @@ function zoneLoss(
  * counts, corrected for the Regions that are on both.
  */
 function pairLoss(working: readonly Region[], imported: ImportedCluster): ClusterFact | false {
-  const alone = new Map<number, number>(imported.tikv.map(({ id }) => [id, 0]));
-  const both = new Map<string, number>();
+  const stopsByStore = new Map<number, number>(imported.tikv.map(({ id }) => [id, 0]));
+  const pairCorrections = new Map<string, number>();
   for (const region of working) {
     const voters = votersOf(region);
     const vital = storesNeededForMajority(region, imported);
     for (const a of voters) {
-      addCount(alone, a, Number(vital.includes(a)));
+      addCount(stopsByStore, a, Number(vital.includes(a)));
       for (const b of voters.filter((other) => other > a)) {
         const stops = !hasMajority(region, imported, (store) => store === a || store === b);
-        addCount(both, `${a} ${b}`, Number(stops) - Number(vital.includes(a)) - Number(vital.includes(b)));
+        addCount(
+          pairCorrections,
+          `${a} ${b}`,
+          Number(stops) - Number(vital.includes(a)) - Number(vital.includes(b)),
+        );
       }
     }
   }
-  const living = [...alone].filter(([store]) => !isStoreDead(store, imported)).sort(([a], [b]) => a - b);
+  const liveStoreStops = [...stopsByStore]
+    .filter(([store]) => !isStoreDead(store, imported))
+    .sort(([a], [b]) => a - b);
   let pairs: NonNullable<ClusterFact['pairs']> = [];
-  let least = Infinity;
-  for (const [i, [a, ofA]] of living.entries()) {
-    const withA = living
+  let fewestStops = Infinity;
+  for (const [i, [a, ofA]] of liveStoreStops.entries()) {
+    const withA = liveStoreStops
       .slice(i + 1)
-      .map(([b, ofB]) => ({ stores: [a, b] as const, stop: ofA + ofB + (both.get(`${a} ${b}`) ?? 0) }));
-    for (const { stop } of withA) least = Math.min(least, stop);
+      .map(([b, ofB]) => ({
+        stores: [a, b] as const,
+        stop: ofA + ofB + (pairCorrections.get(`${a} ${b}`) ?? 0),
+      }));
+    for (const { stop } of withA) fewestStops = Math.min(fewestStops, stop);
     pairs = [...pairs, ...withA].sort((x, y) => y.stop - x.stop).slice(0, PAIRS_MAX);
   }
   if (pairs[0] === undefined) return false;
@@ -120,7 +129,7 @@ function pairLoss(working: readonly Region[], imported: ImportedCluster): Cluste
   const regions = idsOf(
     working.filter((region) => !hasMajority(region, imported, (store) => stores.includes(store))),
   );
-  return makeFact('note', ['all.pairs', ...stores, stop, least], [], {
+  return makeFact('note', ['all.pairs', ...stores, stop, fewestStops], [], {
     regions,
     stores,
     pairs,

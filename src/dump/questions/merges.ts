@@ -32,7 +32,7 @@ export function regionMergeFacts(
     off === null ? small : [],
     ({ why, ofNeighbour, region }) => why && `${why} ${ofNeighbour} ${isEmpty(region)}`,
   );
-  const waits: Sentence = ['merge.interval', settings.splitMergeMs];
+  const intervalNote: Sentence = ['merge.interval', settings.splitMergeMs];
   return [
     off !== null && makeFact('risk', ['merge.off', off]),
     whole.has('region') &&
@@ -49,7 +49,9 @@ export function regionMergeFacts(
         const [{ region, why, ofNeighbour = false, target = 0 }] = group;
         const regions = group.map((each) => each.region.id);
         return why === null
-          ? makeFact('fine', ['merge.may', regions], [['merge.into', region.id, target], waits], { regions })
+          ? makeFact('fine', ['merge.may', regions], [['merge.into', region.id, target], intervalNote], {
+              regions,
+            })
           : makeFact(
               why === 'unknown' || why === 'rules' ? 'unknown' : 'note',
               ['merge.stays', regions, isEmpty(region)],
@@ -63,14 +65,14 @@ export function regionMergeFacts(
       makeFact(
         settings.crossTableMerge ? 'fine' : 'note',
         ['merge.settings', settings.mergeMib, settings.mergeKeys, settings.crossTableMerge],
-        [waits],
+        [intervalNote],
       ),
     ...[...logLinesByRegion('merge-gap', imported)].map(([region, { message, atMs }]) => {
-      const found = /matched: (\d+).*last index: (\d+)/.exec(message);
+      const match = /matched: (\d+).*last index: (\d+)/.exec(message);
       const putOff = makeFact(
         'risk',
         ['merge.log-gap', region],
-        [found !== null && ['merge.matched', Number(found[1]), Number(found[2])]],
+        [match !== null && ['merge.matched', Number(match[1]), Number(match[2])]],
         { regions: [region], symptom: 'merges' },
       );
       return adjustFactForLogAge(putOff, atMs, imported);

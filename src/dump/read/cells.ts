@@ -60,13 +60,14 @@ export function parseTableCellsInPlace(
   };
   for (const [i, row] of rows.entries())
     for (const [name, form] of forms) {
-      const given = row[name];
-      if (given === undefined || ((given === null || given === '') && !NEEDED.includes(form))) continue;
+      const rawValue = row[name];
+      if (rawValue === undefined || ((rawValue === null || rawValue === '') && !NEEDED.includes(form)))
+        continue;
       const { value, expected } = NUMERIC.includes(form)
-        ? figureOf(given, form, notationOfRows)
-        : outcome(wordOf(given, form), form);
-      if (expected !== undefined) reportBadCell(parsed, placeOf(row, i), name, expected, given);
-      if (value !== given) changes.push([row, name, value]);
+        ? figureOf(rawValue, form, notationOfRows)
+        : outcome(wordOf(rawValue, form), form);
+      if (expected !== undefined) reportBadCell(parsed, placeOf(row, i), name, expected, rawValue);
+      if (value !== rawValue) changes.push([row, name, value]);
     }
   // Write the parsed values back last, because the number notation is inferred from the original text of all cells.
   for (const [row, name, value] of changes) row[name] = value;
@@ -100,8 +101,9 @@ function partsOf(text: string, form: CellFormat): { digits: string; unit: number
 }
 
 function figureOf(given: Json, form: CellFormat, notation: () => Notation): Outcome {
-  const plain = typeof given === 'string' && /^\d+$/.test(given) ? Number(given) : given;
-  if (typeof plain === 'number') return outcome(fits(plain, form) ? plain : undefined, form);
+  const parsedValue = typeof given === 'string' && /^\d+$/.test(given) ? Number(given) : given;
+  if (typeof parsedValue === 'number')
+    return outcome(fits(parsedValue, form) ? parsedValue : undefined, form);
   const { digits, unit } = partsOf(asJsonText(given), form);
   const [dot, comma] = [parseLocalizedNumber(digits, '.'), parseLocalizedNumber(digits, ',')];
   let read = dot ?? comma;
@@ -137,19 +139,23 @@ function notationOf(rows: readonly JsonFields[], forms: CellFormats, hasSemicolo
   const ofCounts = new Set<DecimalMark | null>();
   for (const row of rows)
     for (const [name, form] of forms) {
-      const given = row[name];
-      if (typeof given !== 'string' || !NUMERIC.includes(form) || !/[.,]/.test(given)) continue;
-      const { digits, unit } = partsOf(given.trim(), form);
+      const rawValue = row[name];
+      if (typeof rawValue !== 'string' || !NUMERIC.includes(form) || !/[.,]/.test(rawValue)) continue;
+      const { digits, unit } = partsOf(rawValue.trim(), form);
       (unit === null ? ofNumbers : ofSizes).add(unambiguousDecimalMark(digits));
       // Counts are integers, so the dot in a count such as 7.912 separates thousands.
       if (isWhole(form)) ofCounts.add(unambiguousDecimalMark(digits, Number.isInteger));
     }
-  const agreed = (marks: Set<DecimalMark | null>): DecimalMark | null | undefined => {
+  const commonMark = (marks: Set<DecimalMark | null>): DecimalMark | null | undefined => {
     marks.delete(null);
     return marks.size > 1 ? null : [...marks][0];
   };
-  const shown = agreed(ofNumbers);
-  return { numbers: shown === undefined ? agreed(ofCounts) : shown, sizes: agreed(ofSizes), hasSemicolons };
+  const numberMark = commonMark(ofNumbers);
+  return {
+    numbers: numberMark === undefined ? commonMark(ofCounts) : numberMark,
+    sizes: commonMark(ofSizes),
+    hasSemicolons,
+  };
 }
 
 const WORDS: Partial<Record<CellFormat, RegExp>> = {

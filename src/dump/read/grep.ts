@@ -56,14 +56,14 @@ export function parseGrepOutput(
   for (let count = 0; end < text.length; count++) {
     const next = text.indexOf('\n', end);
     const line = text.slice(end, next < 0 ? text.length : next).trim();
-    const [, name, given = ''] = JSON_MEMBER_LINE.exec(line) ?? [];
+    const [, name, rawValue = ''] = JSON_MEMBER_LINE.exec(line) ?? [];
     const row = rows.at(-1) ?? {};
     if (name !== undefined) brackets.member(name in row);
     if (name === 'key' || name === 'value') {
-      addToLabels(row, name, given);
+      addToLabels(row, name, rawValue);
     } else if (name !== undefined) {
-      if (name in row || name === 'id') rows.push({ [name]: unquote(given) });
-      else row[name] = unquote(given);
+      if (name in row || name === 'id') rows.push({ [name]: unquote(rawValue) });
+      else row[name] = unquote(rawValue);
     } else if (line === '--') {
       isSure = true;
       rows.push({});

@@ -35,20 +35,21 @@ export function readJsonOutput(value: Json | undefined, source: PastedJsonContex
   if (Array.isArray(value)) return readList(value, source);
   const { parsed, isWhole } = source;
   const fields = asJsonFields(value);
-  const has = (...names: string[]): boolean => names.some((name) => name in fields);
-  if (has('regions')) return readRegionList(fields, source);
-  if (has('stores') && !has('region_id')) return readStoreList(fields, source);
-  if (has('service_gc_safe_points')) return readSafePoints(fields, source);
+  const hasAnyField = (...names: string[]): boolean => names.some((name) => name in fields);
+  if (hasAnyField('regions')) return readRegionList(fields, source);
+  if (hasAnyField('stores') && !hasAnyField('region_id')) return readStoreList(fields, source);
+  if (hasAnyField('service_gc_safe_points')) return readSafePoints(fields, source);
   if (isConfig(fields)) return readConfig(fields, source);
-  if (has('items', 'record_regions'))
+  if (hasAnyField('items', 'record_regions'))
     return readList(asJsonArray(fields['items'] ?? fields['record_regions']), source);
   if (isChangefeed(fields)) return readChangefeed(fields, source);
-  if (has('bytes-write-rate', 'bytes-read-rate')) return readStoreRates(fields, source);
-  if (has('store-id-ranges')) return readLeaderScheduler(fields, source);
-  if (has('log')) readLogLine(asJsonText(fields['log']), parsed);
-  else if (has('level') && has('message')) readJsonLog(fields, parsed);
+  if (hasAnyField('bytes-write-rate', 'bytes-read-rate')) return readStoreRates(fields, source);
+  if (hasAnyField('store-id-ranges')) return readLeaderScheduler(fields, source);
+  if (hasAnyField('log')) readLogLine(asJsonText(fields['log']), parsed);
+  else if (hasAnyField('level') && hasAnyField('message')) readJsonLog(fields, parsed);
   else if (isWhole(fields['store'])) readStores([{ ...fields, isExcerpt: !isWhole(value) }], parsed);
-  else if (has('peers') && has('id', 'region_id') && isWhole(value)) readRegion(fields, 'region', parsed);
+  else if (hasAnyField('peers') && hasAnyField('id', 'region_id') && isWhole(value))
+    readRegion(fields, 'region', parsed);
   else readHeat(fields, source);
 }
 
@@ -82,9 +83,9 @@ function readList(list: Json[], source: PastedJsonContext): void {
     if (source.isWhole(list) && !resting) parsed.whole.add('scheduler');
     for (const name of names) {
       (resting ? parsed.paused : parsed.schedulers).push(name);
-      const [, what, store] = /^(evict|grant)-leader-scheduler-(\d+)$/.exec(name) ?? [];
-      if (what !== undefined && !resting)
-        (what === 'evict' ? parsed.evicted : parsed.granted).push(Number(store));
+      const [, schedulerKind, store] = /^(evict|grant)-leader-scheduler-(\d+)$/.exec(name) ?? [];
+      if (schedulerKind !== undefined && !resting)
+        (schedulerKind === 'evict' ? parsed.evicted : parsed.granted).push(Number(store));
     }
   } else if (isNone) {
     const kind = (['operator', 'changefeed'] as const).find((word) => command.includes(word));
@@ -105,8 +106,8 @@ function readRegionList(fields: JsonFields, { parsed, command, regions, isWhole 
   parsed.kinds.add('region');
   if (count > regions) reportParseProblem(parsed, ['read.some-regions', parsed.name, regions, count]);
   if (!isWhole(fields['regions']) || count !== regions) return;
-  const what = /regions?[ /]check[ /]([a-z-]+)/.exec(command)?.[1];
-  if (what !== undefined) parsed.checks.push({ what, found: regions });
+  const checkName = /regions?[ /]check[ /]([a-z-]+)/.exec(command)?.[1];
+  if (checkName !== undefined) parsed.checks.push({ what: checkName, found: regions });
   else if (regions === 0) reportParseProblem(parsed, ['read.empty', parsed.name]);
   else if ('count' in fields && /(?:^|\s)region$|v1\/regions$/.test(command)) parsed.whole.add('region');
 }
@@ -118,9 +119,10 @@ function readStoreList(fields: JsonFields, { parsed, command, isWhole }: PastedJ
   if (count > stores.length)
     reportParseProblem(parsed, ['read.some-stores', parsed.name, stores.length, count]);
   // If no command was pasted, a list in which no store is Up is more likely the output of `store check` than all stores.
-  const chosen =
+  const isFiltered =
     command === '' ? stores.every(({ state }) => state !== 'Up') : /\b(?:check|state|jq)\b/.test(command);
-  if (isWhole(fields['stores']) && count <= stores.length && count > 0 && !chosen) parsed.whole.add('store');
+  if (isWhole(fields['stores']) && count <= stores.length && count > 0 && !isFiltered)
+    parsed.whole.add('store');
 }
 
 function readConfig(fields: JsonFields, { parsed, isWhole }: PastedJsonContext): void {
@@ -200,20 +202,20 @@ function errorCode(error: JsonFields): string {
 /** Reads the output of `pd-ctl hot store`. */
 function readStoreRates(fields: JsonFields, { parsed, isWhole }: PastedJsonContext): void {
   parsed.kinds.add('hot');
-  for (const of of ['write', 'read'] as const) {
-    const rates = fields[`bytes-${of}-rate`];
+  for (const flowKind of ['write', 'read'] as const) {
+    const rates = fields[`bytes-${flowKind}-rate`];
     for (const [store, bytes] of Object.entries(isWhole(rates) ? asJsonFields(rates) : {}))
       if (asNonNegativeNumber(bytes) === null)
         reportBadCell(
           parsed,
           ['store', asNonNegativeNumber(store) ?? 0],
-          `bytes-${of}-rate`,
+          `bytes-${flowKind}-rate`,
           'number',
           bytes,
         );
       else
         parsed.heat.push({
-          of,
+          of: flowKind,
           store: asNonNegativeNumber(store) ?? 0,
           bytes: asNonNegativeNumber(bytes) ?? 0,
           regions: null,

@@ -38,13 +38,18 @@ function groupsOf(resource: JsonFields): Group[] {
           status: {},
         },
       ];
-    const own = asJsonFields(spec[role]);
-    if ((kind !== 'tidbcluster' && kind !== '') || !('replicas' in own)) return [];
+    const roleSpec = asJsonFields(spec[role]);
+    if ((kind !== 'tidbcluster' && kind !== '') || !('replicas' in roleSpec)) return [];
     const { version, affinity, topologySpreadConstraints } = spec;
-    const nodeSelector = { ...asJsonFields(spec['nodeSelector']), ...asJsonFields(own['nodeSelector']) };
+    const nodeSelector = { ...asJsonFields(spec['nodeSelector']), ...asJsonFields(roleSpec['nodeSelector']) };
     const status = asJsonFields(asJsonFields(resource['status'])[role]);
     return [
-      { name, role, spec: { version, affinity, topologySpreadConstraints, ...own, nodeSelector }, status },
+      {
+        name,
+        role,
+        spec: { version, affinity, topologySpreadConstraints, ...roleSpec, nodeSelector },
+        status,
+      },
     ];
   });
 }
@@ -133,22 +138,22 @@ function readReplication(config: Json | undefined, parsed: ParsedText): void {
  * one zone or spreads them over several.
  */
 function zonesOf(spec: JsonFields): readonly string[] {
-  const named: string[] = [];
+  const namedValues: string[] = [];
   let isSpread = false;
   const visit = (value: Json | undefined, mayAvoid: boolean): void => {
     if (Array.isArray(value)) return value.forEach((each) => visit(each, mayAvoid));
     const fields = asJsonFields(value);
     if (ZONE_KEY.test(asJsonText(fields['key'])) && fields['operator'] === 'In')
-      named.push(...asJsonArray(fields['values']).map(asJsonText));
+      namedValues.push(...asJsonArray(fields['values']).map(asJsonText));
     isSpread ||= mayAvoid && ZONE_KEY.test(asJsonText(fields['topologyKey']));
     for (const [name, inner] of Object.entries(fields))
-      if (ZONE_KEY.test(name) && asJsonText(inner) !== '') named.push(asJsonText(inner));
+      if (ZONE_KEY.test(name) && asJsonText(inner) !== '') namedValues.push(asJsonText(inner));
       else if (typeof inner === 'object') visit(inner, mayAvoid);
   };
   const { nodeAffinity, podAntiAffinity } = asJsonFields(spec['affinity']);
   for (const choice of [spec['nodeSelector'], nodeAffinity, spec['schedulePolicies']]) visit(choice, false);
   for (const rule of [spec['topologySpreadConstraints'], podAntiAffinity]) visit(rule, true);
-  if (named.length === 0) return isSpread ? USUAL_ZONES : [];
-  const mayGoAnywhere = named.length > 1 && !isSpread && !('schedulePolicies' in spec);
-  return mayGoAnywhere ? [] : unique(named);
+  if (namedValues.length === 0) return isSpread ? USUAL_ZONES : [];
+  const mayGoAnywhere = namedValues.length > 1 && !isSpread && !('schedulePolicies' in spec);
+  return mayGoAnywhere ? [] : unique(namedValues);
 }

@@ -72,8 +72,8 @@ function readPlainLine(line: string, parsed: ParsedText): boolean {
     const head = pattern.exec(line);
     if (head === null) continue;
     const { time = '', after = '', level = after } = head.groups ?? {};
-    const rest = line.slice(head.index + head[0].length);
-    take(time, level, rest, [['takes', /\[takes (\S+)\]/.exec(rest)?.[1] ?? '']], parsed);
+    const afterHead = line.slice(head.index + head[0].length);
+    take(time, level, afterHead, [['takes', /\[takes (\S+)\]/.exec(afterHead)?.[1] ?? '']], parsed);
     return true;
   }
   return false;
@@ -119,16 +119,19 @@ function take(
     message,
     Object.fromEntries(given.map(([name, value]) => [name.toLowerCase().replaceAll(/[^a-z]/g, ''), value])),
   );
-  const said = `${message} ${fields['err'] ?? fields['error'] ?? ''}`;
-  const kind = logKindOf(said, fields);
-  if (kind === null) countWarning({ level, message, said, atMs, fields }, parsed.warnings);
+  const messageAndError = `${message} ${fields['err'] ?? fields['error'] ?? ''}`;
+  const kind = logKindOf(messageAndError, fields);
+  if (kind === null) countWarning({ level, message, said: messageAndError, atMs, fields }, parsed.warnings);
   else if (kind === 'operator') {
     const end = operatorEnd(message);
     const takesMs = parseDurationMs(fields['takes']);
     const cancelReason = /cancel-reason\\?":\\?"([\w ]+)/.exec(fields['additionalinfo'] ?? '')?.[1];
     const hasFailed = end === 'timeout' || end === 'given-up';
     if (!readOperator(fields['operator'] ?? '', parsed, { end, takesMs, atMs, cancelReason }))
-      countWarning({ level: hasFailed ? 'WARN' : level, message, said, atMs, fields }, parsed.warnings);
+      countWarning(
+        { level: hasFailed ? 'WARN' : level, message, said: messageAndError, atMs, fields },
+        parsed.warnings,
+      );
   } else if (kind === 'subscriptions') {
     // Turn each entry in the line's list of slowest subscriptions into a separate log line about a lagging table.
     const slowest = /resolvedTs\\?":"?(\d+)[^{}]*?tableID: (\d+),/;
@@ -139,5 +142,5 @@ function take(
         parsed.logs.push({ kind: 'late-table', atMs, message, fields: { subid, tableid, resolvedts } });
     }
     parsed.logs.push({ kind, atMs, message, fields });
-  } else parsed.logs.push({ kind, atMs, message: said, fields });
+  } else parsed.logs.push({ kind, atMs, message: messageAndError, fields });
 }

@@ -11,9 +11,13 @@ export function readOperator(text: string, parsed: ParsedText, logged: Partial<P
   const name = /^"?([\w-]+)/.exec(text)?.[1];
   const region = /, region:(\d+)/.exec(text)?.[1];
   const step = /currentStep:(\d+)/.exec(text)?.[1];
-  const [, listed, closed] = /steps:\[([^\]]*)(\])?/.exec(text) ?? [];
-  if (name === undefined || region === undefined || step === undefined || listed === undefined) return false;
-  const steps = stepsOf(listed).slice(0, closed === undefined && !listed.startsWith('0:{') ? -1 : undefined);
+  const [, stepsText, closed] = /steps:\[([^\]]*)(\])?/.exec(text) ?? [];
+  if (name === undefined || region === undefined || step === undefined || stepsText === undefined)
+    return false;
+  const steps = stepsOf(stepsText).slice(
+    0,
+    closed === undefined && !stepsText.startsWith('0:{') ? -1 : undefined,
+  );
   if (closed === undefined && Number(step) >= steps.length) return false;
   const end = (['finished', 'timeout'] as const).find((word) => text.includes(`) ${word}`)) ?? 'running';
   parsed.kinds.add('operator');

@@ -287,12 +287,12 @@ export function reportBadCell(
   got: unknown,
 ): void {
   const [unit = 'entry', index] = place ?? [];
-  const said = parsed.problems.find(
+  const existingProblem = parsed.problems.find(
     (each) => each[0] === 'read.cell' && each[2] === unit && each[4] === field && each[5] === form,
   );
-  const places = said?.[0] === 'read.cell' ? said[3] : [];
+  const places = existingProblem?.[0] === 'read.cell' ? existingProblem[3] : [];
   if (index !== undefined) places.push(index);
-  if (said === undefined)
+  if (existingProblem === undefined)
     parsed.problems.push(['read.cell', parsed.name, unit, places, field, form, quoted(got)]);
   parsed.unreadFields.add(field);
 }

@@ -106,8 +106,8 @@ function readRule(fields: JsonFields, path: string, parsed: ParsedText): boolean
   if (startKey === null) return refuse('start_key', 'hexadecimal digits');
   if (endKey === null) return refuse('end_key', 'hexadecimal digits');
   const constraints: LabelConstraint[] = [];
-  for (const { key, op: named, values } of asJsonArray(fields['label_constraints']).map(asJsonFields)) {
-    const op = CONSTRAINT_OPS.find((each) => each === named);
+  for (const { key, op: opName, values } of asJsonArray(fields['label_constraints']).map(asJsonFields)) {
+    const op = CONSTRAINT_OPS.find((each) => each === opName);
     if (op === undefined) return refuse('label_constraints', `an op of ${CONSTRAINT_OPS.join(', ')}`);
     constraints.push({ key: asJsonText(key).toLowerCase(), op, values: asJsonArray(values).map(asJsonText) });
   }
@@ -134,7 +134,7 @@ function readMode(fields: JsonFields, parsed: ParsedText): boolean {
 
 /** Reads store limits, keyed by store id. Up to v4.0.1 there is one rate for both adding and removing. */
 function readLimits(value: Json | undefined, { parsed, isWhole }: PastedJsonContext): boolean {
-  let found = false;
+  let hasLimits = false;
   for (const [store, limit] of Object.entries(asJsonFields(value))) {
     const fields = asJsonFields(limit);
     if (!/^\d+$/.test(store) || !isWhole(limit)) continue;
@@ -142,14 +142,14 @@ function readLimits(value: Json | undefined, { parsed, isWhole }: PastedJsonCont
     const addPeer = asNonNegativeNumber(fields['add-peer'] ?? fields['rate']);
     const removePeer = asNonNegativeNumber(fields['remove-peer'] ?? fields['rate']);
     if ((addPeer ?? removePeer) === null) continue;
-    found = true;
+    hasLimits = true;
     parsed.kinds.add('store-limit');
     parsed.placement.limits.set(Number(store), {
       ...(addPeer === null ? {} : { addPeer }),
       ...(removePeer === null ? {} : { removePeer }),
     });
   }
-  return found;
+  return hasLimits;
 }
 
 const POLICY_ROW =

@@ -66,20 +66,20 @@ const FORMS: Partial<Record<RecordKind, CellFormats>> = {
 
 /** Returns the kind of a record from its field names, which must be in lower case. Null if the kind is unknown. */
 export function recordKindOf(row: JsonFields): RecordKind | null {
-  const has = (...names: string[]): boolean => names.some((name) => name in row);
+  const hasAnyField = (...names: string[]): boolean => names.some((name) => name in row);
   const hasId = asNonNegativeNumber(row['region_id'] ?? row['store_id'] ?? row['id']) !== null;
   if (hasId && storesIn(row).length > 0) return 'regions';
   // Exclude rows that describe hot peers or TiCDC captures. Like those of stores and peers, they have ids and addresses.
-  if (has('hot_degree', 'flow_bytes', 'is_owner')) return null;
-  if (has('region_id') && has('store_id')) return 'peers';
-  if (has('region_id')) return has(...OF_REGIONS) ? 'details' : null;
-  if (has('store_id', 'id') && has('address', 'addr', ...OF_STORES, ...OF_DISKS))
-    return has('store_id', 'available', ...OF_STORES) ||
+  if (hasAnyField('hot_degree', 'flow_bytes', 'is_owner')) return null;
+  if (hasAnyField('region_id') && hasAnyField('store_id')) return 'peers';
+  if (hasAnyField('region_id')) return hasAnyField(...OF_REGIONS) ? 'details' : null;
+  if (hasAnyField('store_id', 'id') && hasAnyField('address', 'addr', ...OF_STORES, ...OF_DISKS))
+    return hasAnyField('store_id', 'available', ...OF_STORES) ||
       /:\d+$/.test(asJsonText(row['address'] ?? row['addr']))
       ? 'stores'
       : null;
-  if (has('address') && has(...OF_STORES, ...OF_DISKS)) return 'addresses';
-  return has('type') && has('instance') ? kindOfClusterRow(row) : null;
+  if (hasAnyField('address') && hasAnyField(...OF_STORES, ...OF_DISKS)) return 'addresses';
+  return hasAnyField('type') && hasAnyField('instance') ? kindOfClusterRow(row) : null;
 }
 
 /**
@@ -145,12 +145,12 @@ export function readRecords(
  * store can have many more replicas than all stores together have leaders.
  */
 function looksWhole(stores: readonly Store[]): boolean {
-  const counted = filterByNonNullFields(stores, 'leaders', 'replicas');
-  const most = maxBy(counted, ({ replicas }) => replicas)?.replicas ?? 0;
+  const storesWithCounts = filterByNonNullFields(stores, 'leaders', 'replicas');
+  const maxReplicas = maxBy(storesWithCounts, ({ replicas }) => replicas)?.replicas ?? 0;
   return (
     stores.length >= 3 &&
     stores.some(({ state }) => state === 'Up') &&
-    most <= 1.25 * sum(counted, ({ leaders }) => leaders)
+    maxReplicas <= 1.25 * sum(storesWithCounts, ({ leaders }) => leaders)
   );
 }
 
@@ -182,15 +182,15 @@ function readAddresses(rows: readonly JsonFields[], extent: ListCompleteness, pa
 
 /** Reads PD's settings from the rows of `SHOW CONFIG` or `CLUSTER_CONFIG`. */
 function readSettings(rows: readonly JsonFields[], parsed: ParsedText): boolean {
-  let found = false;
+  let hasSettings = false;
   for (const { type, name, key, value } of rows) {
     const setting = /^(?:schedule|replication)\.([\w-]+)$/.exec(asJsonText(name ?? key))?.[1];
     if (asJsonText(type) !== 'pd' || setting === undefined) continue;
     parsed.config.set(setting, asJsonText(value));
     parsed.kinds.add('config');
-    found = true;
+    hasSettings = true;
   }
-  return found;
+  return hasSettings;
 }
 
 const storeOf = (row: JsonFields): number => asNonNegativeNumber(row['store_id']) ?? 0;
@@ -266,12 +266,12 @@ function flatRegion(row: JsonFields, parsed: ParsedText): Region | null {
       `at most ${PEERS_PER_REGION_MAX} stores`,
       voters.length,
     );
-  const given = ['leader', 'leader_store', 'leader_store_id']
+  const rawLeader = ['leader', 'leader_store', 'leader_store_id']
     .map((name) => row[name])
     .find((each) => each !== undefined);
-  const leader = asNonNegativeNumber(asJsonFields(given)['store_id'] ?? given) ?? 0;
+  const leader = asNonNegativeNumber(asJsonFields(rawLeader)['store_id'] ?? rawLeader) ?? 0;
   // A leader id that is not one of the Region's stores is a peer id, and cannot be used.
-  const isLed = given !== undefined && (leader === 0 || voters.includes(leader));
+  const isLed = rawLeader !== undefined && (leader === 0 || voters.includes(leader));
   return {
     ...{ ...BARE, ...detail, voters, learners: [], down: [], downMs: 0, pending: [] },
     leader: isLed ? leader : fallbackLeader(detail.id, voters),
@@ -298,16 +298,18 @@ function readPeers(
     reportBadEntry(parsed, 'REGION_ID, STORE_ID', 'numbers', [odd['region_id'], odd['store_id']]);
   // Drop each Region with an unreadable replica: without that replica, its majority would be computed wrongly.
   const maimed = new Set(rows.filter((row) => storeOf(row) === 0).map(regionIdOf));
-  const good = rows.filter((row) => regionIdOf(row) > 0 && !maimed.has(regionIdOf(row)));
+  const validRows = rows.filter((row) => regionIdOf(row) > 0 && !maimed.has(regionIdOf(row)));
   if ('address' in first)
     readStores(
-      maxByPerKey(good, storeOf, () => 0).map((row) => storeJsonOfRow({ ...row, status: undefined })),
+      maxByPerKey(validRows, storeOf, () => 0).map((row) => storeJsonOfRow({ ...row, status: undefined })),
       parsed,
     );
-  const groups = [...groupBy(good, regionIdOf).values()].map((own) => maxByPerKey(own, storeOf, () => 0));
+  const groups = [...groupBy(validRows, regionIdOf).values()].map((regionRows) =>
+    maxByPerKey(regionRows, storeOf, () => 0),
+  );
   const regions = groups.map(regionOfPeers);
   const mayEndEarly = extent !== 'all' || odd !== undefined;
-  const runs = good.filter((row, i) => regionIdOf(row) !== regionIdOf(good[i - 1] ?? {})).length;
+  const runs = validRows.filter((row, i) => regionIdOf(row) !== regionIdOf(validRows[i - 1] ?? {})).length;
   const isSplit =
     SPLITS_REGIONS.test(query) ||
     (query === '' && groups.length > 0 && groups.every(({ length }) => length === 1)) ||
@@ -341,20 +343,27 @@ function endsShort(groups: readonly (readonly JsonFields[])[]): boolean {
 function regionOfPeers(peers: readonly JsonFields[]): Region {
   const [first = {}] = peers;
   const detail = detailOf(first);
-  const having = (holds: (peer: JsonFields) => boolean): number[] => peers.filter(holds).map(storeOf);
+  const having = (predicate: (peer: JsonFields) => boolean): number[] => peers.filter(predicate).map(storeOf);
   const inState = (state: string): number[] =>
     having(({ status }) => asJsonText(status).toUpperCase() === state);
   const voters = having((peer) => peer['is_learner'] !== true);
   const isUnread = (name: string): boolean => peers.some((peer) => peer[name] === undefined);
-  const lacks = {
+  const missingParts = {
     leader: isUnread('is_leader') && peers.every((peer) => peer['is_leader'] !== true),
     roles: isUnread('is_learner'),
     health: isUnread('status'),
   };
   return {
-    ...{ ...BARE, ...detail, voters, lacks, down: inState('DOWN'), pending: inState('PENDING') },
+    ...{
+      ...BARE,
+      ...detail,
+      voters,
+      lacks: missingParts,
+      down: inState('DOWN'),
+      pending: inState('PENDING'),
+    },
     learners: having((peer) => peer['is_learner'] === true),
-    leader: lacks.leader
+    leader: missingParts.leader
       ? fallbackLeader(detail.id, voters)
       : (having((peer) => peer['is_leader'] === true)[0] ?? 0),
     downMs:

@@ -86,23 +86,25 @@ function healthOf(
   isExcerpt: boolean,
   parsed: ParsedText,
 ): Pick<Region, 'leader' | 'down' | 'pending' | 'lacks'> {
-  const lacks = { leader: isExcerpt, health: isExcerpt };
+  const missingParts = { leader: isExcerpt, health: isExcerpt };
   const storesIn = (name: string, peerOf: (each: Json) => Json): readonly number[] => {
     const stores = storesOf(asJsonArray(fields[name]).map(peerOf));
     if (Array.isArray(fields[name] ?? []) && !stores.includes(0)) return stores;
     reportBadCell(parsed, ['Region', id], name, 'peers', fields[name]);
-    lacks.health = true;
+    missingParts.health = true;
     return stores.filter(Boolean);
   };
   const down = storesIn('down_peers', (each) => asJsonFields(each)['peer'] ?? null);
   const pending = storesIn('pending_peers', (each) => each);
-  const named = asJsonFields(fields['leader'])['store_id'];
-  if (named !== undefined && asNonNegativeNumber(named) === null) {
-    reportBadCell(parsed, ['Region', id], 'leader', 'id', named);
-    lacks.leader = true;
+  const rawLeaderId = asJsonFields(fields['leader'])['store_id'];
+  if (rawLeaderId !== undefined && asNonNegativeNumber(rawLeaderId) === null) {
+    reportBadCell(parsed, ['Region', id], 'leader', 'id', rawLeaderId);
+    missingParts.leader = true;
   }
-  const leader = lacks.leader ? fallbackLeader(id, voters) : storeOf(fields['leader']);
-  return lacks.leader || lacks.health ? { leader, down, pending, lacks } : { leader, down, pending };
+  const leader = missingParts.leader ? fallbackLeader(id, voters) : storeOf(fields['leader']);
+  return missingParts.leader || missingParts.health
+    ? { leader, down, pending, lacks: missingParts }
+    : { leader, down, pending };
 }
 
 /** Returns a Region's start and end keys, each null if masked; empty if both are omitted. Returns null if a key is invalid. */

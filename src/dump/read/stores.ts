@@ -42,7 +42,7 @@ export function readStores(elements: readonly Json[], parsed: ParsedText): reado
 
 /** Converts a row of `TIKV_STORE_STATUS`, or what jq or grep left of a store, to the shape of an element of pd-ctl's `store`. */
 export function storeJsonOfRow(row: JsonFields): JsonFields {
-  const given = 'labels' in row ? row['labels'] : row['label'];
+  const rawLabels = 'labels' in row ? row['labels'] : row['label'];
   const columns = LABEL_COLUMNS.flatMap((key) =>
     asJsonText(row[key]) === '' ? [] : [{ key, value: asJsonText(row[key]) }],
   );
@@ -57,16 +57,16 @@ export function storeJsonOfRow(row: JsonFields): JsonFields {
     state: asNonNegativeNumber(state) ?? undefined,
     version: row['version'],
     last_heartbeat: row['last_heartbeat'],
-    labels: given === undefined ? columns : asJsonArray(given),
+    labels: rawLabels === undefined ? columns : asJsonArray(rawLabels),
   };
-  return { store, status: row, isExcerpt: true, hasLabels: given !== undefined || columns.length > 0 };
+  return { store, status: row, isExcerpt: true, hasLabels: rawLabels !== undefined || columns.length > 0 };
 }
 
 function stateOf({ state_name: name, state }: JsonFields): Store['state'] | undefined {
   // PD's numeric store state 0 can mean Up, Disconnected or Down, so it is treated as unknown.
   const numbered = ['', 'Offline', 'Tombstone'][asNonNegativeNumber(state) ?? -1];
-  const named = asJsonText(name) || (numbered ?? asJsonText(state));
-  return STORE_STATES.find((each) => each.toLowerCase() === named.toLowerCase());
+  const stateName = asJsonText(name) || (numbered ?? asJsonText(state));
+  return STORE_STATES.find((each) => each.toLowerCase() === stateName.toLowerCase());
 }
 
 /** Reads a store's disk. The capacity is dropped if the free space is missing, since the store would otherwise look full. */

@@ -47,8 +47,8 @@ function byDelimiter(delimiter: string): Split {
   return (line) => {
     const cells: string[] = [];
     for (cell.lastIndex = 0; cell.lastIndex <= line.length; cell.lastIndex++) {
-      const [plain = '', quoted] = cell.exec(line) ?? [];
-      cells.push(quoted?.replaceAll('""', '"') ?? plain);
+      const [rawCell = '', quoted] = cell.exec(line) ?? [];
+      cells.push(quoted?.replaceAll('""', '"') ?? rawCell);
     }
     return cells;
   };

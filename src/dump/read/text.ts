@@ -81,7 +81,7 @@ class Scanner {
   /** True inside an unsupported text that has been reported already, so that its further lines are skipped silently. */
   private inUnread = false;
   /** Caches the last line number that was computed, and that line's offset, since a table may ask for the line of each row. */
-  private counted = { line: 1, from: 0 };
+  private lastLinePosition = { line: 1, from: 0 };
 
   constructor(text: string, parsed: ParsedText) {
     this.text = text;
@@ -218,29 +218,29 @@ class Scanner {
     if (!isMember && !JSON_OPENING_LINE.test(words)) return null;
     // Only a line with a JSON member is known to be grep's output. Text that begins with a bracket may be valid JSON even below a grep
     // command, if grep kept the context lines.
-    const found = parseGrepOutput(this.text, offset, isMember && this.command.includes('grep'));
-    if (found === null) return null;
-    const kind = recordKindOf(found.rows.find((row) => recordKindOf(row) !== null) ?? {});
+    const grepOutput = parseGrepOutput(this.text, offset, isMember && this.command.includes('grep'));
+    if (grepOutput === null) return null;
+    const kind = recordKindOf(grepOutput.rows.find((row) => recordKindOf(row) !== null) ?? {});
     if (kind === 'stores' || kind === 'addresses') {
-      const isPicked = this.text.slice(offset, found.end).includes('\n--') || this.command === '';
-      const isDamaged = /^\s*"/.test(this.text.slice(found.end, found.end + LINE_MAX));
+      const isPicked = this.text.slice(offset, grepOutput.end).includes('\n--') || this.command === '';
+      const isDamaged = /^\s*"/.test(this.text.slice(grepOutput.end, grepOutput.end + LINE_MAX));
       const extent = isPicked || isDamaged ? 'part' : jqOrGrepOutputCompleteness(this.command);
       readRecords(
         kind,
-        found.rows.filter(
+        grepOutput.rows.filter(
           (row) => (kind === 'stores' ? 'id' in row : 'address' in row) || recordKindOf(row) === kind,
         ),
         { extent, query: '' },
         this.parsed,
       );
     } else {
-      const members = Object.fromEntries(found.rows.flatMap((row) => Object.entries(row)));
+      const members = Object.fromEntries(grepOutput.rows.flatMap((row) => Object.entries(row)));
       const isWhole = (value: Json | undefined): boolean => value !== undefined && value !== members;
       const source = { parsed: this.parsed, command: this.command, regions: 0, isWhole };
       if (!this.recognises(() => readJsonOutput(members, source))) this.refuse('excerpt', offset);
     }
     this.command = '';
-    return found.end;
+    return grepOutput.end;
   }
 
   /** Reads the JSON value at `at`, and returns the offset at which it ends. */
@@ -379,12 +379,12 @@ class Scanner {
   private lineAt(offset: number): number {
     const { text } = this;
     const end = Math.min(offset, text.length - 1);
-    let { line, from } = end < this.counted.from ? { line: 1, from: 0 } : this.counted;
+    let { line, from } = end < this.lastLinePosition.from ? { line: 1, from: 0 } : this.lastLinePosition;
     for (let i = text.indexOf('\n', from); i >= 0 && i < end; i = text.indexOf('\n', from)) {
       line++;
       from = i + 1;
     }
-    this.counted = { line, from };
+    this.lastLinePosition = { line, from };
     return line;
   }
 }

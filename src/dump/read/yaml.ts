@@ -104,12 +104,12 @@ const ROLES = [
 function readTopology(document: JsonFields, isWhole: boolean, parsed: ParsedText): boolean {
   const file = { ...document, ...asJsonFields(document['topology']) };
   const common = asJsonFields(file['server_configs']);
-  const of = (role: string): JsonFields[] =>
+  const serversOf = (role: string): JsonFields[] =>
     asJsonArray(file[`${role}_servers`])
       .map(asJsonFields)
       .filter(({ host }) => asJsonText(host) !== '');
-  const servers = ROLES.flatMap(([role, portName, usual]) =>
-    of(role).flatMap((server) => {
+  const servers = ROLES.flatMap(([role, portName, defaultPort]) =>
+    serversOf(role).flatMap((server) => {
       const config = settingsOf([
         common[role === 'tiflash' ? 'tiflash-learner' : role],
         server['config'],
@@ -122,14 +122,14 @@ function readTopology(document: JsonFields, isWhole: boolean, parsed: ParsedText
       const host = asJsonText(server['host']);
       if (asJsonText(server[portName]) !== '' && asNonNegativeNumber(server[portName]) === null)
         reportBadCell(parsed, null, `${host}: ${portName}`, 'count', server[portName]);
-      const address = `${host.includes(':') ? `[${host}]` : host}:${asNonNegativeNumber(server[portName]) ?? usual}`;
+      const address = `${host.includes(':') ? `[${host}]` : host}:${asNonNegativeNumber(server[portName]) ?? defaultPort}`;
       return serverAtAddress(role, address, { labels: new Map(labels) }) ?? [];
     }),
   );
-  const config = settingsOf([common['pd'], ...of('pd').map((server) => server['config'])]);
+  const config = settingsOf([common['pd'], ...serversOf('pd').map((server) => server['config'])]);
   if (servers.length === 0) return false;
   // A topology file without PD, or without TiKV, is not a whole cluster but an input for tiup's `scale-out`.
-  const isCluster = isWhole && of('pd').length > 0 && of('tikv').length > 0;
+  const isCluster = isWhole && serversOf('pd').length > 0 && serversOf('tikv').length > 0;
   parsed.serverLists.push({
     servers,
     extent: isCluster ? 'all' : 'part',

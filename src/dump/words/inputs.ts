@@ -3,8 +3,8 @@ import { formatNames, formatInteger, formatMib, formatIds } from './format.ts';
 import type { Ids } from './format.ts';
 import { plural, storeList } from './grammar.ts';
 
-const unread = (what: string, instead: string) => (name: string, line: number) =>
-  `${name}: line ${line}: ${what}, which is not read; ${instead}.`;
+const unread = (subject: string, advice: string) => (name: string, line: number) =>
+  `${name}: line ${line}: ${subject}, which is not read; ${advice}.`;
 
 const EXPECTED: Readonly<Record<CellFormat, string>> = {
   id: 'an id',

@@ -121,8 +121,8 @@ function remove(changefeed: ChangefeedId): AdminOrderPlan {
       const isKnown = captureProcesses(world, changefeed).some(
         (each) => each.health === 'up' && captureActor(each).knows(changefeed),
       );
-      const waits = whyNoCdcOwner(world, changefeed) ?? (isKnown ? NOT_YET : null);
-      return waits === null ? 'done' : { waits };
+      const waitReason = whyNoCdcOwner(world, changefeed) ?? (isKnown ? NOT_YET : null);
+      return waitReason === null ? 'done' : { waits: waitReason };
     },
     onDone({ world, progress }) {
       // Trace the changefeed's removal here if no owner has done so, because the changefeed never existed or its owner died just then.
@@ -149,11 +149,13 @@ function move(changefeed: ChangefeedId, key: string, toProcess: ProcessId): Admi
       const { world } = state;
       const { capture } = captureActor(world.process(toProcess)).status().capture;
       if (spanAt(changefeed, key, world)?.primary === capture) return 'done';
-      const fails =
+      const failureReason =
         whyGone(changefeed, state) ??
         whyNoSpanAtKey(changefeed, key, state) ??
         whyCaptureTakesNoSpans(toProcess, world);
-      return fails === null ? { waits: whyNoCdcOwner(world, changefeed) ?? NOT_YET } : { fails };
+      return failureReason === null
+        ? { waits: whyNoCdcOwner(world, changefeed) ?? NOT_YET }
+        : { fails: failureReason };
     },
   };
 }
@@ -248,8 +250,10 @@ function toOwner(
     send: ({ world }) => tellOwner(message, world),
     look(state): AdminOrderStatus {
       if (isDone(state.world)) return 'done';
-      const fails = whyGone(changefeed, state);
-      return fails === null ? { waits: whyNoCdcOwner(state.world, changefeed) ?? NOT_YET } : { fails };
+      const failureReason = whyGone(changefeed, state);
+      return failureReason === null
+        ? { waits: whyNoCdcOwner(state.world, changefeed) ?? NOT_YET }
+        : { fails: failureReason };
     },
   };
 }

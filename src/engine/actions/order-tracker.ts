@@ -70,12 +70,12 @@ export class AdminOrderTracker {
     const { subject = null, replaces = false } = planOfAdminOrder(order);
     const isRival = (each: PendingAdminOrder) => subject !== null && each.subject === subject;
     if (replaces) this.openNow = this.openNow.filter((each) => !isRival(each));
-    const earlier = this.openNow.find(isRival);
+    const rivalOrder = this.openNow.find(isRival);
     const added: PendingAdminOrder = { order, subject, source, sentAt: null, nextAt: Infinity, heard: null };
     this.openNow = [...this.openNow, added];
-    if (earlier === undefined) this.send(added, ctx);
+    if (rivalOrder === undefined) this.send(added, ctx);
     // Check the earlier request about the same subject now, since it may have ended after its last check.
-    else this.update(earlier, { nextAt: ctx.world.now });
+    else this.update(rivalOrder, { nextAt: ctx.world.now });
   }
 
   /**
@@ -84,12 +84,12 @@ export class AdminOrderTracker {
    */
   hear(event: TraceEvent, now: SimTime): boolean {
     for (const open of this.openNow) {
-      const heard =
+      const reportedStatus =
         open.sentAt === null || open.heard !== null
           ? null
           : (planOfAdminOrder(open.order).hear?.(event) ?? null);
-      if (heard === null) continue;
-      this.update(open, { heard, nextAt: now });
+      if (reportedStatus === null) continue;
+      this.update(open, { heard: reportedStatus, nextAt: now });
       return true;
     }
     return false;
@@ -98,19 +98,22 @@ export class AdminOrderTracker {
   /** Checks one pending admin request that is due, and resends it or marks it as done or failed. Returns false if none is due. */
   lookAfterNext(ctx: ActionContext): boolean {
     const { world } = ctx;
-    const due = this.openNow.find(({ nextAt }) => nextAt <= world.now);
-    if (due === undefined) return false;
-    const { subject, source } = due;
-    const { repeats = false, onDone } = planOfAdminOrder(due.order);
-    const status = statusOf(due, ctx);
+    const dueOrder = this.openNow.find(({ nextAt }) => nextAt <= world.now);
+    if (dueOrder === undefined) return false;
+    const { subject, source } = dueOrder;
+    const { repeats = false, onDone } = planOfAdminOrder(dueOrder.order);
+    const status = statusOf(dueOrder, ctx);
     if (status !== 'done' && 'waits' in status) {
-      if (repeats) world.external(() => this.send(due, ctx));
-      else this.update(due, { nextAt: world.now + LOOK_EVERY_US });
+      if (repeats) world.external(() => this.send(dueOrder, ctx));
+      else this.update(dueOrder, { nextAt: world.now + LOOK_EVERY_US });
       return true;
     }
-    this.openNow = this.openNow.filter((each) => each !== due);
+    this.openNow = this.openNow.filter((each) => each !== dueOrder);
     if (status !== 'done')
-      this.failed = [...this.failed, { ...source, order: due.order, state: 'failed', why: status.fails }];
+      this.failed = [
+        ...this.failed,
+        { ...source, order: dueOrder.order, state: 'failed', why: status.fails },
+      ];
     else if (onDone !== undefined) world.external(() => onDone(ctx));
     const next = this.openNow.find((each) => each.sentAt === null && each.subject === subject);
     if (next !== undefined) world.external(() => this.send(next, ctx));
@@ -163,6 +166,6 @@ function statusOf(
   state: ActionPreconditionState,
 ): AdminOrderStatus {
   if (heard === 'done') return heard;
-  const seen = planOfAdminOrder(order).look(state, state.world.now - (sentAt ?? state.world.now));
-  return seen === 'done' ? seen : (heard ?? seen);
+  const observedStatus = planOfAdminOrder(order).look(state, state.world.now - (sentAt ?? state.world.now));
+  return observedStatus === 'done' ? observedStatus : (heard ?? observedStatus);
 }

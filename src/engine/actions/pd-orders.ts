@@ -65,9 +65,9 @@ function setting(
     },
     look({ world }) {
       if (isSaved(pdOf(world).saved)) return 'done';
-      const away = whyPdIsUnavailable(world);
-      const refusal = away === null ? whyNot(world) : null;
-      return refusal === null ? { waits: away ?? ['no.saved-by-pd'] } : { fails: refusal };
+      const unavailableReason = whyPdIsUnavailable(world);
+      const refusal = unavailableReason === null ? whyNot(world) : null;
+      return refusal === null ? { waits: unavailableReason ?? ['no.saved-by-pd'] } : { fails: refusal };
     },
   };
 }
@@ -102,12 +102,15 @@ function operator(before: Region, step: Step | Order): AdminOrderPlan {
     },
     look({ scenario, world }, ageUs) {
       const isKnown = (says: readonly unknown[]) => says.join() === words;
-      const away = whyPdIsUnavailable(world);
+      const unavailableReason = whyPdIsUnavailable(world);
       if (hasHappened(before, step, world)) return 'done';
-      if (away === null && pdOf(world).state.operators().some(isKnown)) return { waits: ['no.operator-end'] };
+      if (unavailableReason === null && pdOf(world).state.operators().some(isKnown))
+        return { waits: ['no.operator-end'] };
       // Although PD has lost the operator, keep waiting until it would time out: a store may still carry out the step that it was given.
       const mayHappen = ageUs < scenario.config.pd.operatorTimeoutUs;
-      return mayHappen ? { waits: away ?? ['no.operator-kept'] } : { fails: ['no.operator-kept'] };
+      return mayHappen
+        ? { waits: unavailableReason ?? ['no.operator-kept'] }
+        : { fails: ['no.operator-kept'] };
     },
   };
 }

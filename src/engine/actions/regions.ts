@@ -114,8 +114,8 @@ function whyChangePeers(
   if (target !== null && peerOnStore(region, target) === null) {
     if (!storeIds(world).includes(target)) return ['no.store', target];
     // A new replica on a store that cannot answer would never catch up.
-    const away = whyProcessIsNotUp(storeProcess(target), world);
-    if (away !== null) return away;
+    const unavailableReason = whyProcessIsNotUp(storeProcess(target), world);
+    if (unavailableReason !== null) return unavailableReason;
   }
   return whyPd(id, order, world);
 }

@@ -50,9 +50,10 @@ export const STORE_HANDLERS = {
       }
       // Wipe the old store's disk, as `tiup cluster prune` does.
       wipe(addressOf, world);
-      const gone = storeProcess(addressOf);
-      const first = [...world.allProcesses()].find(({ successor }) => successor === gone)?.id ?? gone;
-      handAddressOver(world, gone, joinStore({ ...place, address: first }, scenario, world));
+      const oldProcess = storeProcess(addressOf);
+      const first =
+        [...world.allProcesses()].find(({ successor }) => successor === oldProcess)?.id ?? oldProcess;
+      handAddressOver(world, oldProcess, joinStore({ ...place, address: first }, scenario, world));
     },
   },
   evictLeader: {
@@ -108,8 +109,8 @@ function whyNoLabels(text: string): RefusalStatement | null {
 /** PD registers no second store at the address of one that is not Tombstone (pd: server/cluster/cluster.go). */
 function whyNoAddress(store: StoreId, zone: ZoneId, world: World): RefusalStatement | null {
   if (!storeIds(world).includes(store)) return ['no.store', store];
-  const { id, zone: home, successor } = world.process(storeProcess(store));
-  if (home !== zone) return ['no.address-in-zone', store, home];
+  const { id, zone: storeZone, successor } = world.process(storeProcess(store));
+  if (storeZone !== zone) return ['no.address-in-zone', store, storeZone];
   const isFree = successor === null && pdOf(world).state.storeStatus(store)?.state === 'Tombstone';
   return isFree ? null : ['no.free-address', successor ?? id];
 }

@@ -105,9 +105,9 @@ function whyNoClient(process: ProcessId, state: ActionPreconditionState): Refusa
 }
 
 function whyNotOpen(txn: string, { commandState, world }: ActionPreconditionState): RefusalStatement | null {
-  const known = commandState.txns.get(txn);
-  if (known === undefined) return ['no.txn', txn];
-  return known.isEnded ? ['no.txn-ended', txn] : whyProcessIsNotUp(known.process, world);
+  const knownTxn = commandState.txns.get(txn);
+  if (knownTxn === undefined) return ['no.txn', txn];
+  return knownTxn.isEnded ? ['no.txn-ended', txn] : whyProcessIsNotUp(knownTxn.process, world);
 }
 
 function whyNotUpdate(

@@ -230,10 +230,10 @@ export class RunAnalysis {
     this.streams?.sample(world, this.series);
     if (hasReadWorkloads(this.scenario))
       this.readers = sampleReadLatencies(this.scenario, world, thresholds.waitsUs, this.series, this.readers);
-    const [outage, ...more] = service.outages.all.filter(
+    const [outage, ...otherOutages] = service.outages.all.filter(
       ({ hasMajority, noticedAt }) => hasMajority && noticedAt === now,
     );
-    if (outage !== undefined) this.mark(now, 'outage', ['mark.outage', outage.region, more.length]);
+    if (outage !== undefined) this.mark(now, 'outage', ['mark.outage', outage.region, otherOutages.length]);
     this.counter?.sample(world, service.outages.gaps, rehearsal);
     this.series.onWaiting(now, service.oldestWaitingUs(now));
     this.series.onSent(now, { crossZoneBytes: crossZoneBytesOf(world), writes: this.totals.write.count });

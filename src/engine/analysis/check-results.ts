@@ -69,7 +69,7 @@ interface Stood {
  * checks again.
  */
 export class CheckResultLog {
-  private found: RecordViolations[] = [];
+  private recordViolations: RecordViolations[] = [];
   private stood: Stood[] = [];
   /**
    * For each entry of the saved check results (`stood`), a list of every check's number of evaluations, followed by every check's number of
@@ -79,7 +79,7 @@ export class CheckResultLog {
   private titles: readonly Pick<CheckRow, 'id' | 'title' | 'noticeable'>[] = [];
 
   noteViolations(n: number, violations: readonly Violation[]): void {
-    this.found.push({ n, violations });
+    this.recordViolations.push({ n, violations });
   }
 
   recordCheckResults(length: number, at: SimTime, { checks: rows, ...totals }: CheckResults): void {
@@ -93,14 +93,14 @@ export class CheckResultLog {
 
   /** Returns the violation events that were traced right after record `n` because of it. */
   violationEventsOf(n: number): readonly TraceEvent[] {
-    if (this.found.length === 0) return NONE;
-    const found = this.found[placeBefore(this.found, (each) => each.n <= n)];
-    return found?.n === n ? found.violations.map(violationEvent) : NONE;
+    if (this.recordViolations.length === 0) return NONE;
+    const entry = this.recordViolations[placeBefore(this.recordViolations, (each) => each.n <= n)];
+    return entry?.n === n ? entry.violations.map(violationEvent) : NONE;
   }
 
   /** Returns the violations revealed by the first `length` records. */
   violations(length: number): readonly Violation[] {
-    return this.found.flatMap(({ n, violations }) => (n < length ? violations : []));
+    return this.recordViolations.flatMap(({ n, violations }) => (n < length ? violations : []));
   }
 
   /** Returns the check results as they were last recorded within the first `length` trace records. */
@@ -123,7 +123,10 @@ export class CheckResultLog {
 
   /** Discards the findings of the records from index `length` on. */
   truncate(length: number): void {
-    this.found = this.found.slice(0, 1 + placeBefore(this.found, (each) => each.n < length));
+    this.recordViolations = this.recordViolations.slice(
+      0,
+      1 + placeBefore(this.recordViolations, (each) => each.n < length),
+    );
     this.keep(1 + placeBefore(this.stood, (each) => each.length <= length));
   }
 

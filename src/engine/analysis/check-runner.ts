@@ -48,7 +48,7 @@ export class CheckRunner {
   /** The few checks that can ask to see every record for a while, by setting their `waits` flag. */
   private readonly waiters: readonly Check[];
   private counts: number[];
-  private kept: readonly Violation[] = [];
+  private keptViolations: readonly Violation[] = [];
   private consequences: readonly Consequence[] = [];
   /** New violations, to be traced after the record being observed. */
   private untraced: Violation[] = [];
@@ -75,8 +75,8 @@ export class CheckRunner {
     lost.observe(record);
     const effects = (writes.tookEffect(record) ? WRITE : 0) | (txns.tookEffect(record) ? TXN_STEP : 0);
     const readers = this.readersOf(record.event.kind)[effects] as readonly Check[];
-    const shown = this.waiters.some(waits) ? this.withWaiting(readers) : readers;
-    for (const check of shown) check.observe(record, this.report);
+    const observers = this.waiters.some(isWaiting) ? this.withWaiting(readers) : readers;
+    for (const check of observers) check.observe(record, this.report);
   }
 
   /** Tells the checks that, as of this record, the writes have ended and `changefeed` has replicated them all. */
@@ -93,7 +93,7 @@ export class CheckRunner {
   }
 
   get violations(): readonly Violation[] {
-    return this.kept;
+    return this.keptViolations;
   }
 
   /** True if a check has found something after a user's action had voided the guarantee that it checks. */
@@ -160,9 +160,11 @@ export class CheckRunner {
 
   /** Returns the report of each check. A check that applies only to some runs is left out if it evaluated nothing. */
   reports(words: MessageTexts): CheckReport[] {
-    const judged = this.checks.filter(({ only, evaluations }) => only === undefined || evaluations > 0);
-    return judged.map(({ id, evaluations }) => {
-      const first = this.kept.find((violation) => violation.check === id) ?? null;
+    const evaluatedChecks = this.checks.filter(
+      ({ only, evaluations }) => only === undefined || evaluations > 0,
+    );
+    return evaluatedChecks.map(({ id, evaluations }) => {
+      const first = this.keptViolations.find((violation) => violation.check === id) ?? null;
       return {
         id,
         evaluations,
@@ -188,14 +190,14 @@ export class CheckRunner {
     const copy = new CheckRunner(shared, checks);
     copy.isStrict = this.isStrict;
     copy.counts = this.counts.slice();
-    copy.kept = this.kept;
+    copy.keptViolations = this.keptViolations;
     copy.consequences = this.consequences;
     copy.untraced = this.untraced.slice();
     return copy;
   }
 
   private withWaiting(readers: readonly Check[]): readonly Check[] {
-    return [...readers, ...this.waiters.filter((check) => waits(check) && !readers.includes(check))];
+    return [...readers, ...this.waiters.filter((check) => isWaiting(check) && !readers.includes(check))];
   }
 
   private readersOf(kind: TraceKind): Readers {
@@ -215,11 +217,11 @@ export class CheckRunner {
     const place = consequences.findIndex(
       (each) => each.first.check === finding.check && each.cause.command === cause.command,
     );
-    const known = consequences[place];
+    const knownConsequence = consequences[place];
     this.consequences =
-      known === undefined
+      knownConsequence === undefined
         ? [...consequences, { first: finding, cause, count: 1 }]
-        : consequences.with(place, { ...known, count: known.count + 1 });
+        : consequences.with(place, { ...knownConsequence, count: knownConsequence.count + 1 });
   }
 
   private readonly report = (violation: Violation): void => {
@@ -232,12 +234,12 @@ export class CheckRunner {
     const count = (this.counts[i] ?? 0) + 1;
     this.counts[i] = count;
     if (count > VIOLATIONS_KEPT_MAX) return;
-    this.kept = [...this.kept, violation];
+    this.keptViolations = [...this.keptViolations, violation];
     this.untraced.push(violation);
   };
 }
 
-const waits = (check: Check): boolean => check.waits === true;
+const isWaiting = (check: Check): boolean => check.waits === true;
 
 const NONE: readonly Violation[] = [];
 

@@ -50,21 +50,21 @@ export class ImportedRegionCounter {
       .sort((a, b) => a.id - b.id);
 
     const stores = countStores(regions, leaders, scenario);
-    const held = (store: StoreId) => stores.find(({ id }) => id === store)?.replicas ?? 0;
+    const replicaCountOf = (store: StoreId) => stores.find(({ id }) => id === store)?.replicas ?? 0;
     const pd = pdOf(world).state;
     const hasPd = whyPdIsUnavailable(world) === null;
     const leaving = !hasPd
       ? before.leaving
       : storeIds(world)
           .filter((id) => (pd.storeStatus(id)?.state ?? 'Up') !== 'Up')
-          .map((id) => before.leaving.find((each) => each.id === id) ?? { id, had: held(id) });
+          .map((id) => before.leaving.find((each) => each.id === id) ?? { id, had: replicaCountOf(id) });
     const done =
       rehearsal === null
-        ? leaving.reduce((sum, { id, had }) => sum + Math.max(0, had - held(id)), 0)
+        ? leaving.reduce((sum, { id, had }) => sum + Math.max(0, had - replicaCountOf(id)), 0)
         : doneBy(rehearsal, scenario);
     const doneAt = done === before.done ? before.doneAt : now;
     const isWaiting =
-      rehearsal === null ? leaving.some(({ id }) => held(id) > 0) : rehearsal.state === 'stalled';
+      rehearsal === null ? leaving.some(({ id }) => replicaCountOf(id) > 0) : rehearsal.state === 'stalled';
     const isStuck = isWaiting && hasPd && now - doneAt >= TIMEOUT_US;
     let obstacle = isStuck ? before.obstacle : null;
     if (isStuck && now % US_PER_S === 0) obstacle = pd.obstacle(now);
@@ -96,7 +96,7 @@ export class ImportedRegionCounter {
     const kept = points.slice(0, 1);
     for (let i = 1; i < points.length; i += step) {
       const group = points.slice(i, i + step);
-      const peak = group.reduce((most, point) => (point.stopped >= most.stopped ? point : most));
+      const peak = group.reduce((highest, point) => (point.stopped >= highest.stopped ? point : highest));
       kept.push(...group.filter((point) => point === peak || point === group.at(-1)));
     }
     return kept;

@@ -114,11 +114,11 @@ function commandWarning(
   { commands }: ScenarioDoc,
 ): string {
   const action = commands[command ?? -1];
-  const what =
+  const orderText =
     action === undefined
       ? `the order at ${formatTimeToMs(Math.round(atMs * US_PER_MS))} to ${formatStatement(says, english)}`
       : formatTimedCommand({ at: action.at, action });
-  return `${what} was not carried out${state === 'waiting' ? ' yet' : ''}: ${formatStatement(why, english)}`;
+  return `${orderText} was not carried out${state === 'waiting' ? ' yet' : ''}: ${formatStatement(why, english)}`;
 }
 
 function stuckWarning({ id, state, lagMs, sinceMs, why, restarts }: Delivery): string {

@@ -110,7 +110,7 @@ function ofCall(
       ? worstObstacle(applyObstacle(leader, region.id, ctx), mergeObstacle(leader, region.id, ctx))
       : ofWritingOnce(leader, region, ctx);
   const { leader } = regionLeadership(region, ctx);
-  const found =
+  const obstacle =
     isRead && leader !== null && mayReadFollowers(asker, ctx)
       ? ofReplicaRead(asker, store, leader, region, ctx)
       : requestObstacle(asker, store, region, ctx, atLeader);
@@ -120,7 +120,7 @@ function ofCall(
     'timeout',
     worstObstacle(staleEpochObstacle(store, routed, ctx), queued),
   );
-  return prependCauseLink(['via.region', region.id], worstObstacle(found, astray, waiting));
+  return prependCauseLink(['via.region', region.id], worstObstacle(obstacle, astray, waiting));
 }
 
 function mayReadFollowers(client: ProcessId, { world }: CauseSearchContext): boolean {
@@ -172,16 +172,20 @@ export function lockObstacle(
 function followLock(key: string, startTs: Ts, ctx: CauseSearchContext, locks: Holders): MaybeObstacle {
   const { world } = ctx;
   for (const process of world.allProcesses()) {
-    const led = isStore(process) && process.health !== 'down' ? storeActor(process).lockIfLeader(key) : null;
-    if (led?.lock.startTs !== startTs) continue;
+    const leaderLock =
+      isStore(process) && process.health !== 'down' ? storeActor(process).lockIfLeader(key) : null;
+    if (leaderLock?.lock.startTs !== startTs) continue;
     const since = Math.max(0, world.now - ctx.ageUs(startTs));
     const abandoned = createObstacle(['cause.lock-abandoned', key], [process.id], { since, end: 'lock-ttl' });
     // Ending the transaction needs the Regions of both this lock and its primary.
-    const regions = [encodeRawKey(key), led.lock.primary].map((each) =>
+    const regions = [encodeRawKey(key), leaderLock.lock.primary].map((each) =>
       ofWritingKey(each, process.cluster, ctx),
     );
-    const found = worstObstacle(ofHolder(key, startTs, since, ctx, locks) ?? abandoned, ...regions);
-    return prependCauseLink(['via.lock', key, led.region, storeActor(process).storeId, since], found);
+    const obstacle = worstObstacle(ofHolder(key, startTs, since, ctx, locks) ?? abandoned, ...regions);
+    return prependCauseLink(
+      ['via.lock', key, leaderLock.region, storeActor(process).storeId, since],
+      obstacle,
+    );
   }
   return null;
 }
@@ -211,12 +215,14 @@ function ofHolder(
   for (const process of clientProcesses(ctx.world)) {
     const { id } = process;
     const client = clientActor(process);
-    const awaited = client.awaitedByTransaction(startTs);
-    if (awaited === null) continue;
+    const awaitedReplies = client.awaitedByTransaction(startTs);
+    if (awaitedReplies === null) continue;
     if (locks.includes(startTs)) return createObstacle(['cause.deadlock', key], [id], { end: 'timeout' });
     const stuck =
       processObstacle(id, ctx) ??
-      (locks.length < LOCKS_MAX ? awaitedRepliesObstacle(id, awaited, ctx, [...locks, startTs]) : null);
+      (locks.length < LOCKS_MAX
+        ? awaitedRepliesObstacle(id, awaitedReplies, ctx, [...locks, startTs])
+        : null);
     // A transaction that only waits for another keeps its locks alive with heartbeats, so they do not expire.
     const expiring =
       stuck !== null && waitNeedsUserAction(stuck) && stuck.end !== 'commit'
@@ -253,13 +259,13 @@ function ofTarget(
   { server, error, retryAt }: Extract<AwaitedReply, { on: 'target' }>,
   ctx: CauseSearchContext,
 ): MaybeObstacle {
-  const way = serverObstacle(asker, server, ctx);
+  const pathObstacle = serverObstacle(asker, server, ctx);
   if (error?.[0] === 'sink.error') {
     const refusal = refusalObstacle(server, error[1], retryAt, ctx);
-    return worstObstacle(way, keepIfLateOrBlocking(retryAt !== null, refusal));
+    return worstObstacle(pathObstacle, keepIfLateOrBlocking(retryAt !== null, refusal));
   }
   return worstObstacle(
-    way,
+    pathObstacle,
     retryAt === null
       ? null
       : createObstacle(['cause.sink-backoff', asker, server], [asker], { end: 'retry', endsAt: retryAt }),

@@ -35,10 +35,10 @@ export function findCdcOwnerOrObstacle(
   changefeed: ChangefeedId,
   ctx: CauseSearchContext,
 ): { readonly owner: ProcessId | null; readonly lost: MaybeObstacle } {
-  const none = (lost: MaybeObstacle) => ({ owner: null, lost });
+  const none = (obstacle: MaybeObstacle) => ({ owner: null, lost: obstacle });
   const all = captureProcesses(ctx.world, changefeed);
-  const away = all.map(({ id }) => ofAbsence(id, ctx));
-  if (!away.includes(null)) return none(allMembersObstacle(away));
+  const absences = all.map(({ id }) => ofAbsence(id, ctx));
+  if (!absences.includes(null)) return none(allMembersObstacle(absences));
   // The downstream cluster has a capture and an etcd of its own.
   const isUpstream = all[0]?.cluster === 'upstream';
   const etcd = isUpstream ? prependCauseLink(['via.etcd'], etcdObstacle(ctx)) : null;
@@ -83,13 +83,13 @@ export function etcdSessionObstacle(
   const process = processOfCapture(capture);
   const absence = ofAbsence(process, ctx);
   if (absence === null && whatCaptureWaitsFor(process, changefeed, ctx).capture === capture) return null;
-  const found =
+  const obstacle =
     absence ??
     createObstacle(['cause.old-session', process], [process], { weightUs: OBSTACLE_WEIGHT_US.stop });
   const lease = etcdLeases(ctx.world).leases.find(({ owner }) => owner === process);
   return withExpectedRecovery(
     'lease',
-    found,
+    obstacle,
     lease !== undefined && lease.expiresAtUs > ctx.world.now ? lease.expiresAtUs : null,
   );
 }

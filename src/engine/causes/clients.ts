@@ -33,18 +33,18 @@ export function writeWaitCauses(ctx: CauseSearchContext): Service['waits'] {
   if (recoveryGap !== null)
     return [{ regions: [], cause: causeOfObstacle(ofMoving(recoveryGap.cause, ctx), recoveryGap.from) }];
   const clients = clientProcesses(ctx.world).filter((process) => service.counts(process));
-  const waits = new Map<string, { regions: Set<RegionId>; cause: Cause; refused: boolean }>();
+  const waitsByKey = new Map<string, { regions: Set<RegionId>; cause: Cause; refused: boolean }>();
   for (const [region, cause, refused = false] of [
     ...refusingRegions(ctx),
     ...stoppedRegions(ctx),
     ...clients.flatMap((client) => lateWrites(client, ctx)),
   ]) {
     const key = `${cause.says.join()} ${cause.end} ${refused} ${region === null} ${innermostChainLink(cause, 'via.lock') === undefined}`;
-    const wait = waits.get(key) ?? { regions: new Set(), cause, refused };
-    waits.set(key, wait);
+    const wait = waitsByKey.get(key) ?? { regions: new Set(), cause, refused };
+    waitsByKey.set(key, wait);
     if (region !== null) wait.regions.add(region);
   }
-  return [...waits.values()].map(({ regions, cause, refused }) => ({
+  return [...waitsByKey.values()].map(({ regions, cause, refused }) => ({
     regions: [...regions].sort((a, b) => a - b),
     cause,
     ...(refused && { refused }),
@@ -65,12 +65,13 @@ function refusingRegions(ctx: CauseSearchContext): Waiting[] {
     const region = ctx.regions(cluster).find(key)?.region;
     const leader = region === undefined ? null : regionLeadership(region, ctx).leader;
     if (region === undefined || leader === null) return [];
-    const waits = whatReplicaWaitsFor(leader, region.id, ctx);
+    const replicaWaits = whatReplicaWaitsFor(leader, region.id, ctx);
     // Check that the store still lacks timestamps, because the list of Regions that refuse writes is only as recent as the last sample.
-    if (waits?.isOutOfTimestamps !== true) return [];
-    const found =
-      pdRequestObstacle(leader, waits.pd, ctx) ?? createObstacle(['cause.finding-pd', leader], [leader]);
-    return [[region.id, causeOfObstacle(found, from), true]];
+    if (replicaWaits?.isOutOfTimestamps !== true) return [];
+    const obstacle =
+      pdRequestObstacle(leader, replicaWaits.pd, ctx) ??
+      createObstacle(['cause.finding-pd', leader], [leader]);
+    return [[region.id, causeOfObstacle(obstacle, from), true]];
   });
 }
 
@@ -83,14 +84,14 @@ function stoppedRegions(ctx: CauseSearchContext): Waiting[] {
   return [...ctx.regions('upstream').all()].flatMap(({ region }): Waiting[] => {
     const since = stoppedAt.get(region.id);
     const { leader, lost } = regionLeadership(region, ctx);
-    const found = leader !== null && since !== undefined ? writeObstacle(leader, region, ctx) : lost;
+    const obstacle = leader !== null && since !== undefined ? writeObstacle(leader, region, ctx) : lost;
     // Require an obstacle that exists now, because the list of outages is only as recent as the last sample.
     return keepIfLateOrBlocking(
-      since !== undefined && (found?.weightUs ?? 0) >= OBSTACLE_WEIGHT_US.work,
-      found,
+      since !== undefined && (obstacle?.weightUs ?? 0) >= OBSTACLE_WEIGHT_US.work,
+      obstacle,
     ) === null
       ? []
-      : [[region.id, causeOfObstacle(found, since ?? ctx.world.now)]];
+      : [[region.id, causeOfObstacle(obstacle, since ?? ctx.world.now)]];
   });
 }
 
@@ -122,14 +123,20 @@ export function slowRequests(client: Process, ctx: CauseSearchContext) {
     .sort((a, b) => a.slot.invokedAtUs - b.slot.invokedAtUs)
     .slice(0, REQUESTS_MAX)
     .map(({ slot, workload }) => {
-      const awaited = actor.awaited(slot);
+      const awaitedReplies = actor.awaited(slot);
       const isMoving =
-        awaited.length > 0 && awaited.every((each) => 'sentAt' in each && each.sentAt >= lateAt);
-      const found = worstObstacle(
-        awaitedRepliesObstacle(client.id, awaited, ctx),
+        awaitedReplies.length > 0 &&
+        awaitedReplies.every((each) => 'sentAt' in each && each.sentAt >= lateAt);
+      const obstacle = worstObstacle(
+        awaitedRepliesObstacle(client.id, awaitedReplies, ctx),
         isMoving ? routineWorkObstacle(['cause.retrying', client.id], [client.id]) : null,
       );
-      return { request: slot.request, since: slot.invokedAtUs, isOfWorkload: workload !== null, found };
+      return {
+        request: slot.request,
+        since: slot.invokedAtUs,
+        isOfWorkload: workload !== null,
+        found: obstacle,
+      };
     });
 }
 
@@ -144,9 +151,10 @@ export function readClientWaitCause(reader: Process, ctx: CauseSearchContext): C
     slow[0]?.since ?? world.now,
     actor.hasWorkLeft ? (actor.tally.outageSinceUs ?? world.now) : world.now,
   );
-  const found = worstObstacle(...slow.map((each) => each.found), ofLastRead(reader, ctx));
-  return blocksAllProgress(found) || world.now - since > readOutageThresholdUs(run.watch.thresholds.waitsUs)
-    ? causeOfObstacle(found, since)
+  const obstacle = worstObstacle(...slow.map((each) => each.found), ofLastRead(reader, ctx));
+  return blocksAllProgress(obstacle) ||
+    world.now - since > readOutageThresholdUs(run.watch.thresholds.waitsUs)
+    ? causeOfObstacle(obstacle, since)
     : null;
 }
 
@@ -155,10 +163,10 @@ function ofLastRead(reader: Process, ctx: CauseSearchContext): MaybeObstacle {
   const actor = readerActor(reader);
   const failure = actor.recent.ended.at(-1)?.trouble ?? null;
   if (failure === null || !actor.hasWorkLeft) return null;
-  const found = routineWorkObstacle(['cause.read-fails', failure], [reader.id]);
+  const obstacle = routineWorkObstacle(['cause.read-fails', failure], [reader.id]);
   const needsPd = failure[0] === 'failure.safe-point-unknown' || failure[0] === 'failure.no-timestamp';
   return worstObstacle(needsPd ? pdRequestObstacle(reader.id, actor.pdMember, ctx) : null, {
-    ...found,
+    ...obstacle,
     end: failure[0] === 'failure.gc-too-early' ? 'change' : 'retry',
   });
 }

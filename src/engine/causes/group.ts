@@ -37,17 +37,17 @@ export function leadershipOf(group: RaftGroup, ctx: CauseSearchContext): RaftLea
   const candidates = running.filter((_, i) => !blocksAllProgress(campaigns[i] ?? null));
   const [candidate] = candidates;
   if (candidate === undefined) {
-    const lost =
+    const electionObstacle =
       mildestObstacle(campaigns) ??
       majorityObstacle(voters, (voter) => processObstacle(voter, ctx), group.isMajority);
-    return { leader: null, candidates, lost };
+    return { leader: null, candidates, lost: electionObstacle };
   }
   // Sort the most recently lost member first: one that has been unreachable for longer was not the leader.
-  const away = voters
+  const voterObstacles = voters
     .map((voter) => roundTripObstacle(candidate, voter, ctx))
     .filter(blocksAllProgress)
     .sort((a, b) => (b?.since ?? 0) - (a?.since ?? 0));
-  return { leader: null, candidates, lost: unheard ?? away[0] ?? mildestObstacle(campaigns) };
+  return { leader: null, candidates, lost: unheard ?? voterObstacles[0] ?? mildestObstacle(campaigns) };
 }
 
 /** Returns what keeps `asker` from hearing from a majority. `also` returns any further obstacle to a voter's answer. */

@@ -101,15 +101,15 @@ export function workerObstacle(
   region: RegionId,
   ctx: CauseSearchContext,
 ): MaybeObstacle {
-  const found = ofFaults([process], ctx, (effect) => {
+  const obstacle = ofFaults([process], ctx, (effect) => {
     if (!('lane' in effect) || effect.process !== process || effect.lane !== lane) return null;
     if (effect.type === 'lane-slow')
       return [['cause.disk-slow', process, effect.addUs], PASSES * effect.addUs];
     const isMeant = effect.tag === undefined || effect.tag === workerTaskTagOfRegion(region);
     return isMeant ? [['cause.worker-stalled', process, lane], OBSTACLE_WEIGHT_US.stop] : null;
   });
-  const disk = found && diskObstacle(process, ctx);
-  return disk?.fault === found?.fault ? disk : found;
+  const disk = obstacle && diskObstacle(process, ctx);
+  return disk?.fault === obstacle?.fault ? disk : obstacle;
 }
 
 export function clockObstacle(process: ProcessId, ctx: CauseSearchContext): MaybeObstacle {
@@ -129,12 +129,12 @@ export function refusalObstacle(
   ctx: CauseSearchContext,
 ): WaitObstacle {
   const says: CauseStatement = ['cause.refused', server, error];
-  const lasting = ofFaults([server], ctx, (effect) => {
+  const faultObstacle = ofFaults([server], ctx, (effect) => {
     if (effect.type !== 'writes-refused' || effect.process !== server) return null;
     return [says, effect.percent === 100 ? OBSTACLE_WEIGHT_US.stop : 2 * OBSTACLE_WEIGHT_US.step];
   });
-  if (lasting !== null && blocksAllProgress(lasting)) return lasting;
-  return { ...(lasting ?? createObstacle(says, [server])), end: 'retry', endsAt: retryAt };
+  if (faultObstacle !== null && blocksAllProgress(faultObstacle)) return faultObstacle;
+  return { ...(faultObstacle ?? createObstacle(says, [server])), end: 'retry', endsAt: retryAt };
 }
 
 function ofFaults(
@@ -142,13 +142,13 @@ function ofFaults(
   { world }: CauseSearchContext,
   judge: (effect: FaultEffect, fault: string) => readonly [says: CauseStatement, weightUs: number] | null,
 ): MaybeObstacle {
-  let found: MaybeObstacle = null;
+  let obstacle: MaybeObstacle = null;
   for (const { id, since, effects } of world.conditions.active)
     for (const effect of effects) {
       const [says, weightUs = 0] = judge(effect, id) ?? [];
       if (says !== undefined && weightUs >= PASSES * SLOW_MIN_US)
-        found = worstObstacle(
-          found,
+        obstacle = worstObstacle(
+          obstacle,
           createObstacle(says, who, {
             fault: id,
             since,
@@ -157,5 +157,5 @@ function ofFaults(
           }),
         );
     }
-  return found;
+  return obstacle;
 }

@@ -24,7 +24,7 @@ export function pdRequestObstacle(
   member: ProcessId,
   ctx: CauseSearchContext,
 ): MaybeObstacle {
-  const found = ctx.once(`pd ${asker} ${member}`, () => {
+  const obstacle = ctx.once(`pd ${asker} ${member}`, () => {
     if (ctx.world.process(member).cluster !== 'upstream')
       return worstObstacle(
         roundTripObstacle(asker, member, ctx),
@@ -32,16 +32,16 @@ export function pdRequestObstacle(
       );
     const leadership = pdLeadership(ctx);
     const { leader, lost } = leadership;
-    const way = pathToLeaderObstacle(asker, leadership, ctx);
-    if (leader === null) return worstObstacle(lost, way);
-    if (member === leader) return way;
+    const pathObstacle = pathToLeaderObstacle(asker, leadership, ctx);
+    if (leader === null) return worstObstacle(lost, pathObstacle);
+    if (member === leader) return pathObstacle;
     return worstObstacle(
-      way,
+      pathObstacle,
       withExpectedRecovery('timeout', roundTripObstacle(asker, member, ctx)),
       createObstacle(['cause.finding-pd', asker], [asker]),
     );
   });
-  return prependCauseLink(['via.pd'], found);
+  return prependCauseLink(['via.pd'], obstacle);
 }
 
 /** Returns what keeps the upstream PD's timestamps from following the time, although PD answers. */
@@ -60,15 +60,15 @@ export function etcdWriteObstacle(
   member: ProcessId,
   ctx: CauseSearchContext,
 ): MaybeObstacle {
-  const own = etcdObstacle(ctx);
+  const ownObstacle = etcdObstacle(ctx);
   const { leader } = etcdLeadership(ctx);
-  if (leader === null) return own;
+  if (leader === null) return ownObstacle;
   const through = worstObstacle(
     roundTripObstacle(asker, member, ctx),
     roundTripObstacle(member, leader, ctx),
     diskObstacle(member, ctx),
   );
-  return worstObstacle(own, etcdPathObstacle(asker, ctx), withExpectedRecovery('timeout', through));
+  return worstObstacle(ownObstacle, etcdPathObstacle(asker, ctx), withExpectedRecovery('timeout', through));
 }
 
 /** Returns what keeps `asker` from reaching any working member of etcd. */

@@ -56,10 +56,10 @@ export function requestObstacle(
 ): MaybeObstacle {
   const leadership = regionLeadership(region, ctx);
   const { leader, lost } = leadership;
-  const way = pathToLeaderObstacle(asker, leadership, ctx);
-  if (leader === null) return worstObstacle(lost, way);
-  const found = worstObstacle(way, atLeader(leader));
-  if (store === null || store === leader) return found;
+  const pathObstacle = pathToLeaderObstacle(asker, leadership, ctx);
+  if (leader === null) return worstObstacle(lost, pathObstacle);
+  const obstacle = worstObstacle(pathObstacle, atLeader(leader));
+  if (store === null || store === leader) return obstacle;
   const astray = withExpectedRecovery(
     'timeout',
     worstObstacle(
@@ -70,7 +70,7 @@ export function requestObstacle(
   );
   const isDeposed = storeActor(ctx.world.process(store)).replica(region.id)?.isLeader === true;
   return worstObstacle(
-    found,
+    obstacle,
     astray,
     isDeposed ? createObstacle(['cause.former-leader', store, region.id], [store], { end: 'timeout' }) : null,
   );
@@ -79,7 +79,7 @@ export function requestObstacle(
 /** Returns what keeps a leader from timestamping, committing and applying a write. */
 export function writeObstacle(leader: ProcessId, region: Region, ctx: CauseSearchContext): MaybeObstacle {
   const { id } = region;
-  const waits = whatReplicaWaitsFor(leader, id, ctx);
+  const replicaWaits = whatReplicaWaitsFor(leader, id, ctx);
   return worstObstacle(
     prependCauseLink(
       ['via.majority', id],
@@ -87,18 +87,18 @@ export function writeObstacle(leader: ProcessId, region: Region, ctx: CauseSearc
     ),
     workerObstacle(leader, STORAGE_LANE, id, ctx),
     markIfEvictionWillUnblock(applyObstacle(leader, id, ctx), ctx),
-    waits?.lacksTimestamps === true ? pdRequestObstacle(leader, waits.pd, ctx) : null,
+    replicaWaits?.lacksTimestamps === true ? pdRequestObstacle(leader, replicaWaits.pd, ctx) : null,
     mergeObstacle(leader, id, ctx),
   );
 }
 
 export function applyObstacle(store: ProcessId, region: RegionId, ctx: CauseSearchContext): MaybeObstacle {
-  const waits = whatReplicaWaitsFor(store, region, ctx);
+  const replicaWaits = whatReplicaWaitsFor(store, region, ctx);
   const worker = workerObstacle(store, 'apply', region, ctx);
-  if (waits?.isApplying !== true) return blocksAllProgress(worker) ? null : worker;
+  if (replicaWaits?.isApplying !== true) return blocksAllProgress(worker) ? null : worker;
   const isAtWork = ctx.world.process(store).lanes.get('apply')?.busy === true;
   return (
-    worstObstacle(worker, waits.waitsForDisk ? diskObstacle(store, ctx) : null) ??
+    worstObstacle(worker, replicaWaits.waitsForDisk ? diskObstacle(store, ctx) : null) ??
     (isAtWork ? routineWorkObstacle(['cause.applying', store, region], [store]) : null)
   );
 }
@@ -111,9 +111,9 @@ export function staleEpochObstacle(
 ): MaybeObstacle {
   if (store === null) return null;
   const process = ctx.world.process(store);
-  const own = storeActor(process).replica(id)?.region;
+  const localRegion = storeActor(process).replica(id)?.region;
   const newest = ctx.regions(process.cluster).byId(id)?.region;
-  return own === undefined || (newest !== undefined && sameEpoch(own.epoch, newest.epoch))
+  return localRegion === undefined || (newest !== undefined && sameEpoch(localRegion.epoch, newest.epoch))
     ? null
     : applyObstacle(store, id, ctx);
 }

@@ -13,7 +13,7 @@ export class CauseSearchContext {
   /** True if a process is stopped or a fault is active. If false, the search for causes can skip whatever is on time. */
   readonly isDisturbed: boolean;
   private readonly tables = new Map<ClusterName, RegionTable<{ readonly region: Region }>>();
-  private readonly known = new Map<string, unknown>();
+  private readonly cache = new Map<string, unknown>();
 
   constructor(readonly run: Run) {
     this.world = run.world;
@@ -33,8 +33,8 @@ export class CauseSearchContext {
   }
 
   once<T>(key: string, find: () => T): T {
-    if (!this.known.has(key)) this.known.set(key, find());
-    return this.known.get(key) as T;
+    if (!this.cache.has(key)) this.cache.set(key, find());
+    return this.cache.get(key) as T;
   }
 
   /** Returns how far a timestamp is behind PD's clock, in µs; returns `otherwise` if that is unknown. */

@@ -25,8 +25,10 @@ export function statementObstacle(process: ProcessId, ctx: CauseSearchContext): 
       roundTripObstacle(process, storageProcessOf(id), ctx),
       inTransit(storageProcessOf(id)),
     );
-  const awaited = cluster.frontend.awaitedViews().map((name) => `${id}/${name}`);
-  const views = viewPositions(scenario, ctx.world, watch.sinks).filter(({ path }) => awaited.includes(path));
+  const awaitedPaths = cluster.frontend.awaitedViews().map((name) => `${id}/${name}`);
+  const views = viewPositions(scenario, ctx.world, watch.sinks).filter(({ path }) =>
+    awaitedPaths.includes(path),
+  );
   return worstObstacle(
     serverObstacle(process, metaProcessOf(id), ctx),
     ...views.map((view) => viewObstacle(view, ctx)),

@@ -81,10 +81,10 @@ export function scriptRunnerFor(
 
 /** Creates an engine with history, and advances it to `until`. */
 export function engineCoreAdvancedTo(scenario: ScenarioDoc, until: number): EngineCore {
-  const built = createEngineCore(scenario, { history: true });
-  if (!built.ok) throw new Error(built.error);
-  built.value.advance(until);
-  return built.value;
+  const engineResult = createEngineCore(scenario, { history: true });
+  if (!engineResult.ok) throw new Error(engineResult.error);
+  engineResult.value.advance(until);
+  return engineResult.value;
 }
 
 export function regionOf(ctx: CauseSearchContext, id: RegionId): Region {

@@ -28,10 +28,10 @@ export function viewLagCause(view: ViewPosition, ctx: CauseSearchContext): Cause
   const chain = view.heldBy();
   const last = chain.at(-1);
   if (last === undefined) return null;
-  const found = untilMoved(ofLastLink(last, view, ctx), view, ctx);
+  const obstacle = untilMoved(ofLastLink(last, view, ctx), view, ctx);
   const links = last[0] === 'late.down' || last[0] === 'late.paused' ? chain.slice(0, -1) : chain;
   const definedAt = ctx.run.watch.positions.viewsDefinedAt.get(view.path) ?? 0;
-  const cause = causeOfObstacle(found, view.ageUs === null ? definedAt : ctx.world.now - view.ageUs);
+  const cause = causeOfObstacle(obstacle, view.ageUs === null ? definedAt : ctx.world.now - view.ageUs);
   return { ...cause, chain: [...links, ...cause.chain] };
 }
 
@@ -73,7 +73,7 @@ export function stoppedViewCause(reason: DeliveryReason, since: SimTime): Cause 
 
 function ofLastLink(last: ViewHoldReason, view: ViewPosition, ctx: CauseSearchContext): MaybeObstacle {
   const { meta, storage } = view.servers;
-  const orPath = (found: MaybeObstacle) => worstObstacle(ofPath(view, ctx), found);
+  const orPath = (obstacle: MaybeObstacle) => worstObstacle(ofPath(view, ctx), obstacle);
   switch (last[0]) {
     case 'late.down':
     case 'late.paused':

@@ -46,15 +46,15 @@ export class DisasterDrill {
   private readonly untilUs: SimTime;
 
   private constructor(
-    private readonly calm: Judged,
+    private readonly baselineRun: Judged,
     untilUs: SimTime,
     /** When the scenario's own disaster or switchover comes; 0 without one. */
     private readonly ownAt: SimTime,
   ) {
     this.untilUs = Math.min(Math.max(untilUs, ownAt), SPAN_US);
-    this.watermarks = new LossEstimator(calm.run.scenario);
-    calm.run.listener = ({ event }) => this.watermarks.observe(event);
-    this.last = copyOf(calm);
+    this.watermarks = new LossEstimator(baselineRun.run.scenario);
+    baselineRun.run.listener = ({ event }) => this.watermarks.observe(event);
+    this.last = copyOf(baselineRun);
     this.copies = [this.last];
   }
 
@@ -63,7 +63,7 @@ export class DisasterDrill {
    * that the document and `recover` need must be loaded first.
    */
   static of(scenario: ScenarioDoc, checks?: readonly string[]): Result<DisasterDrill> {
-    const calm = {
+    const baselineScenario = {
       ...scenario,
       commands: scenario.commands.filter(isCalm),
       untilUs: scenario.untilUs + SPAN_US,
@@ -73,11 +73,11 @@ export class DisasterDrill {
     };
     const ownAt =
       scenario.commands.find((each) => each.do === 'disaster' || each.do === 'switchover')?.at ?? 0;
-    const started = startRun(calm, false);
+    const started = startRun(baselineScenario, false);
     return started.ok
       ? ok(
           new DisasterDrill(
-            judged(started.value, new RunAnalysis(calm, false, checks)),
+            judged(started.value, new RunAnalysis(baselineScenario, false, checks)),
             scenario.untilUs,
             ownAt,
           ),
@@ -90,7 +90,7 @@ export class DisasterDrill {
    * sampled time, and at the time of the scenario's own.
    */
   *survey(): YieldingWork<readonly DisasterForecast[]> {
-    const { run, analysis } = this.calm;
+    const { run, analysis } = this.baselineRun;
     while (
       run.world.now < this.untilUs &&
       (!run.watch.rest.drained || run.world.now < this.ownAt) &&
@@ -100,7 +100,8 @@ export class DisasterDrill {
       const next = now - (now % SAMPLE_INTERVAL_US) + SAMPLE_INTERVAL_US;
       run.advance(Math.min(this.untilUs, next, now < this.ownAt ? this.ownAt : Infinity), Infinity);
       this.forecasts.push(this.watermarks.at(run.world.now, analysis.losses));
-      if (run.world.now >= (this.copies.length * this.untilUs) / COPIES) this.copies.push(copyOf(this.calm));
+      if (run.world.now >= (this.copies.length * this.untilUs) / COPIES)
+        this.copies.push(copyOf(this.baselineRun));
       yield;
     }
     return this.forecasts;
@@ -108,29 +109,30 @@ export class DisasterDrill {
 
   *rehearse(at: SimTime, way: DrillRecoveryMethod, mode?: UndoMode): YieldingWork<DrillResult> {
     const { run, analysis } = yield* this.copyAt(at);
-    const heard: { refusal: DrillResult['refusal']; served: boolean } = {
+    const observed: { refusal: DrillResult['refusal']; served: boolean } = {
       refusal: null,
       served: way === 'nothing',
     };
     run.listener = ({ event }) => {
-      if (event.kind === 'recovery.refused' || event.kind === 'recovery.failed') heard.refusal = event.reason;
-      if (event.kind === 'recovery.served') heard.served = true;
+      if (event.kind === 'recovery.refused' || event.kind === 'recovery.failed')
+        observed.refusal = event.reason;
+      if (event.kind === 'recovery.served') observed.served = true;
     };
-    heard.refusal = act(run, { do: way === 'switchover' ? way : 'disaster' });
+    observed.refusal = act(run, { do: way === 'switchover' ? way : 'disaster' });
     let recover: Action | null =
       way === 'nothing' || way === 'switchover'
         ? null
         : { do: 'recover', way, ...(mode === undefined ? {} : { mode }) };
-    while (heard.refusal === null && run.world.now < at + SPAN_US) {
+    while (observed.refusal === null && run.world.now < at + SPAN_US) {
       const reason = recover === null ? null : act(run, recover);
       if (reason === null) recover = null;
-      else if (reason[0] !== 'no.recovery-while-written') heard.refusal = reason;
+      else if (reason[0] !== 'no.recovery-while-written') observed.refusal = reason;
       run.advance(run.world.now + SAMPLE_INTERVAL_US, Infinity);
-      if (heard.served) break;
+      if (observed.served) break;
       yield;
     }
     const { losses, judges } = analysis;
-    const { refusal } = heard;
+    const { refusal } = observed;
     return {
       ...{ way, refusal, commands: run.scenario.commands, violations: judges.total },
       report: refusal === null ? losses.report(run.world.now, judges.holds('point-in-time')) : null,

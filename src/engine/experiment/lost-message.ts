@@ -71,8 +71,9 @@ export class LostMessageWatcher {
         this.isRepeated = true;
       if (message.type === 'MsgAppResp' && message.reject && from === flight.to)
         this.outcome = { ...this.outcome, rejectedAt: this.outcome.rejectedAt ?? at };
-      const how = to === flight.to ? replacing(item.message, message, from === flight.from) : null;
-      if (how !== null) this.end(how, at, from);
+      const replacementKind =
+        to === flight.to ? replacing(item.message, message, from === flight.from) : null;
+      if (replacementKind !== null) this.end(replacementKind, at, from);
     }
   }
 

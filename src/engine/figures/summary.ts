@@ -31,13 +31,13 @@ export function summarizeTimeRange(
 ): RunRangeSummary {
   const { run, meter, analysis } = recorded;
   const to = Math.min(until, run.world.now);
-  const stretch = measurementsInRange(recorded, from, to);
-  const streams = streamSummariesOf(recorded, stretch, from, to);
+  const measurements = measurementsInRange(recorded, from, to);
+  const streams = streamSummariesOf(recorded, measurements, from, to);
   return {
     from,
     to,
-    figures: streams[0]?.figures ?? computeFigures(stretch),
-    lagPeak: peakOf(meter, stretch.lag, from, to),
+    figures: streams[0]?.figures ?? computeFigures(measurements),
+    lagPeak: peakOf(meter, measurements.lag, from, to),
     streams,
     alerts: analysis.alerts.fired.flatMap(({ alert, since: at }) =>
       at >= from && at <= to ? { alert, at } : [],
@@ -54,8 +54,8 @@ export function measurementsInRange(
   to: SimTime,
   lags?: LagLogs,
 ) {
-  const plain = recorded.meter.stretch(recorded.run, from, to, lags);
-  return { ...plain, observed: observedIn(recorded, plain.lag, from, to) };
+  const baseMeasurements = recorded.meter.stretch(recorded.run, from, to, lags);
+  return { ...baseMeasurements, observed: observedIn(recorded, baseMeasurements.lag, from, to) };
 }
 
 function observedIn(

@@ -52,13 +52,13 @@ function whyTooShort(
   { delivery }: Outcome,
 ): TradeOffRemark | null {
   const hadDisaster = scenario.commands.some((each) => each.do === 'disaster' && each.at <= now);
-  const is = hadDisaster ? 'earlyDisaster' : 'shortRun';
+  const reasonKind = hadDisaster ? 'earlyDisaster' : 'shortRun';
   if (scenario.cluster.changefeeds.some(hasSyncpointsOrRedo) && analysis.losses.isInFirstPeriod(now))
-    return { is, about: '' };
+    return { is: reasonKind, about: '' };
   const isRunning = (id: string) =>
     hadDisaster || delivery.some((each) => each.id === id && each.state === 'following');
-  const [about] =
+  const [subjectId] =
     [...meter.changefeeds, ...meter.views].find(([id, log]) => isRunning(id) && log.isInFirstPeriod(now)) ??
     [];
-  return about === undefined ? null : { is, about };
+  return subjectId === undefined ? null : { is: reasonKind, about: subjectId };
 }

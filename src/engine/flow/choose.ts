@@ -82,7 +82,7 @@ class Choice {
   private readonly all: readonly MessagePart[];
   /** The messages that name the command's Regions, spans or key, except periodic messages and Region heartbeats. */
   private readonly relevant: readonly MessagePart[];
-  private readonly chosen = new Set<MessagePart>();
+  private readonly chosenParts = new Set<MessagePart>();
   private readonly visited = new Set<number>();
 
   constructor(
@@ -107,7 +107,7 @@ class Choice {
   /** The chosen messages, in the order in which they were sent. */
   get parts(): MessagePart[] {
     return this.all
-      .filter((part) => this.chosen.has(part) && part.at >= this.from && !part.isSilent)
+      .filter((part) => this.chosenParts.has(part) && part.at >= this.from && !part.isSilent)
       .sort((a, b) => a.at - b.at || a.item.seq - b.item.seq);
   }
 
@@ -171,7 +171,7 @@ class Choice {
       if (first === undefined || second === undefined) continue;
       if (first.at > to || first.at - this.from <= 2 * (second.at - first.at)) continue;
       for (const request of [first, ...later].filter(({ at }) => at === first.at)) {
-        this.chosen.add(request);
+        this.chosenParts.add(request);
         const reply = this.all.find(
           (part) =>
             part.kind === `${kind}-response` &&
@@ -179,7 +179,7 @@ class Choice {
             part.to === process &&
             part.at >= request.dueAt,
         );
-        if (reply !== undefined && reply.at <= to) this.chosen.add(reply);
+        if (reply !== undefined && reply.at <= to) this.chosenParts.add(reply);
       }
     }
   }
@@ -188,14 +188,14 @@ class Choice {
   addReplies(to: SimTime): void {
     for (const request of this.parts.filter((part) => part.call !== undefined && !isReply(part))) {
       const reply = this.replyTo(request);
-      if (reply !== undefined && reply.at <= to && !reply.isRoutine) this.chosen.add(reply);
+      if (reply !== undefined && reply.at <= to && !reply.isRoutine) this.chosenParts.add(reply);
     }
   }
 
   addAllOf(processes: readonly ProcessId[], to: SimTime): void {
     for (const part of this.all)
       if (part.at <= to && (processes.includes(part.from) || processes.includes(part.to)))
-        this.chosen.add(part);
+        this.chosenParts.add(part);
   }
 
   /** Adds to the diagram each attempt of a client to write `key`, with its reply. */
@@ -203,7 +203,7 @@ class Choice {
     for (const part of this.all) {
       if (part.kind !== 'raw.write' || part.family !== 'client') continue;
       if (!entitiesNamedIn(part.item.sent?.delivery.message ?? {}).keys.includes(key)) continue;
-      this.chosen.add(part).add(this.replyTo(part) ?? part);
+      this.chosenParts.add(part).add(this.replyTo(part) ?? part);
     }
   }
 
@@ -214,8 +214,8 @@ class Choice {
   settleErrors(): void {
     const isScanned = ({ label }: MessagePart) => label === 'initialized';
     for (const process of new Set(this.parts.filter(isError).map(({ to }) => to))) {
-      const own = this.parts.filter(({ from, to }) => from === process || to === process);
-      const error = own.findLast(isError);
+      const processParts = this.parts.filter(({ from, to }) => from === process || to === process);
+      const error = processParts.findLast(isError);
       if (error === undefined) continue;
       const isRecovery = (part: MessagePart) =>
         part.to === process &&
@@ -224,10 +224,10 @@ class Choice {
           ? isScanned(part) && part.names === 'subject'
           : part.kind === error.kind && part.call === error.call && !isError(part));
       const recovery = this.all.find(isRecovery);
-      if (recovery === undefined || own.some(isRecovery)) continue;
-      if (isScanned(recovery) && !own.some(isScanned) && this.parts.some(isScanned))
-        for (const part of own) this.chosen.delete(part);
-      else this.chosen.add(recovery).add(this.requestOf(recovery) ?? recovery);
+      if (recovery === undefined || processParts.some(isRecovery)) continue;
+      if (isScanned(recovery) && !processParts.some(isScanned) && this.parts.some(isScanned))
+        for (const part of processParts) this.chosenParts.delete(part);
+      else this.chosenParts.add(recovery).add(this.requestOf(recovery) ?? recovery);
     }
   }
 
@@ -238,14 +238,14 @@ class Choice {
   addCopies(learners: readonly ProcessId[]): void {
     const appends = this.parts.filter(isAppend);
     for (const entry of new Set(appends.map(entryOf))) {
-      const about = this.all.filter((part) => part.raft !== null && entryOf(part) === entry);
+      const entryParts = this.all.filter((part) => part.raft !== null && entryOf(part) === entry);
       const served = new Set(appends.filter((part) => entryOf(part) === entry).map((part) => part.to));
-      for (const copy of about.filter((part) => isAppend(part) && part.outcome === 'arrives')) {
-        if (!served.has(copy.to)) this.chosen.add(copy);
+      for (const copy of entryParts.filter((part) => isAppend(part) && part.outcome === 'arrives')) {
+        if (!served.has(copy.to)) this.chosenParts.add(copy);
         served.add(copy.to);
       }
-      const ack = about.find((part) => isAck(part) && !learners.includes(part.from));
-      if (ack !== undefined) this.chosen.add(ack);
+      const ack = entryParts.find((part) => isAck(part) && !learners.includes(part.from));
+      if (ack !== undefined) this.chosenParts.add(ack);
     }
   }
 
@@ -256,16 +256,19 @@ class Choice {
         part.raft?.group === raft?.group && part.raft?.message.type === type && part.at >= at;
       const type = raft?.message.type ?? '';
       const requests = this.all.filter((part) => isOfRound(part, type) && part.from === from);
-      const asked = requests.filter((part) => part.at === at);
+      const voteRequests = requests.filter((part) => part.at === at);
       const next = requests.find((part) => part.at > at)?.at ?? Infinity;
       const answers = this.all.filter(
         (part) => isOfRound(part, `${type}Resp`) && part.to === from && part.at < next,
       );
       const grants = answers.filter(({ label, outcome }) => label === 'yes' && outcome === 'arrives');
       // The candidate votes for itself.
-      const needed = Math.ceil(asked.length / 2);
-      for (const part of [...asked, ...(grants.length >= needed ? grants.slice(0, needed) : answers)])
-        this.chosen.add(part);
+      const grantsNeeded = Math.ceil(voteRequests.length / 2);
+      for (const part of [
+        ...voteRequests,
+        ...(grants.length >= grantsNeeded ? grants.slice(0, grantsNeeded) : answers),
+      ])
+        this.chosenParts.add(part);
     }
   }
 
@@ -304,10 +307,10 @@ class Choice {
 
   /** Adds a message to those that are drawn, together with the other messages of the same broadcast. */
   private take(part: MessagePart): void {
-    this.chosen.add(part);
+    this.chosenParts.add(part);
     for (const sibling of (this.effects.get(part.item.cause) ?? []).flatMap((item) => this.partsIn(item)))
       if (sibling.label === part.label && sibling.to !== part.to && !isAlien(sibling))
-        this.chosen.add(sibling);
+        this.chosenParts.add(sibling);
   }
 
   private replyTo(request: MessagePart): MessagePart | undefined {

@@ -33,9 +33,14 @@ export function buildMessageFlow(spec: MessageFlowSpec, whole: MessageFlowRecord
   const until = messageRecordingEndTime(spec);
   const items = whole.items.filter(({ at, sent }) => (sent?.delivery.sentAt ?? at) <= until);
   const recording = { ...whole, items };
-  const own = traceRecordOfEachStep(spec, recording.records);
-  const flow = flowAlong(spec, recording, own, recordsSimilarToSteps(spec, own, recording.records));
-  return flow.arrows.length > ARROWS_MAX ? flowAlong(spec, recording, own, []) : flow;
+  const stepRecords = traceRecordOfEachStep(spec, recording.records);
+  const flow = flowAlong(
+    spec,
+    recording,
+    stepRecords,
+    recordsSimilarToSteps(spec, stepRecords, recording.records),
+  );
+  return flow.arrows.length > ARROWS_MAX ? flowAlong(spec, recording, stepRecords, []) : flow;
 }
 
 function flowAlong(
@@ -49,23 +54,23 @@ function flowAlong(
   const to = lastStepAt(spec);
   const scope = messageFlowScopeOf(action, own, like);
   const subject = { ...scope, learners: learnersOf(scope.regions, recording.before) };
-  const named = 'process' in action ? (action.process ?? '') : '';
-  const target = recording.processes.find(({ id }) => id === named);
+  const processId = 'process' in action ? (action.process ?? '') : '';
+  const target = recording.processes.find(({ id }) => id === processId);
   const processes = recording.processes.toSorted((a, b) => laneSortKey(a) - laneSortKey(b));
   const laneIds = new Map(processes.map((row) => [row.id, laneIdOf(row, subject, target)]));
   const eventOf = eventsIn(recording);
 
   const anchors = [...own.filter((record) => record !== null), ...like];
   const tools = processes.filter(({ kind }) => kind === 'recovery-tool').map(({ id }) => id);
-  const chosen =
+  const chosenParts =
     action.do === 'recover'
       ? chooseMessagesOfProcesses(items, subject, tools, from, to)
       : chooseMessagesToDraw(items, subject, anchors, from, to, spec.testWrite);
-  const parts = chosen.filter((part) => {
-    const ends = [laneIds.get(part.from), laneIds.get(part.to)];
+  const parts = chosenParts.filter((part) => {
+    const endLanes = [laneIds.get(part.from), laneIds.get(part.to)];
     // Leave out the messages of streaming clusters: they name no Region, span or key, so `chooseMessagesToDraw` cannot tell which belong to the
     // command.
-    return !ends.includes(undefined) && ends[0] !== ends[1] && !part.kind.startsWith('stream.');
+    return !endLanes.includes(undefined) && endLanes[0] !== endLanes[1] && !part.kind.startsWith('stream.');
   });
   const arrows = folded(parts, spec, laneIds).map(([part, count]): MessageFlowArrow => {
     const { item, at, from: sender, to: receiver, dueAt, outcome, family, content } = part;
@@ -83,11 +88,11 @@ function flowAlong(
   });
   const marks = steps.map(({ at }, i) => ({
     ...eventOf(at, own[i]?.item ?? 0),
-    process: at === from ? named : (own[i]?.by ?? ''),
+    process: at === from ? processId : (own[i]?.by ?? ''),
   }));
 
   const involved = [
-    named,
+    processId,
     ...marks.map(({ process }) => process),
     ...arrows.flatMap((each) => [each.from, each.to]),
   ];

@@ -83,7 +83,7 @@ export class MessageFlowRecorder {
 
   private messageOf(delivery: Delivery, forecast: DeliveryForecast, at: SimTime): RecordedQueueItem {
     const { seq, cause, to: process } = delivery;
-    const kept = forecast === 'waits' ? 'waits' : 'arrives';
+    const outcomeIfNotLost = forecast === 'waits' ? 'waits' : 'arrives';
     const family = messageFamilyOf(delivery, this.run.world);
     return {
       seq,
@@ -91,7 +91,7 @@ export class MessageFlowRecorder {
       at,
       process,
       timer: null,
-      sent: { delivery, family, outcome: isLossForecast(forecast) ? 'lost' : kept },
+      sent: { delivery, family, outcome: isLossForecast(forecast) ? 'lost' : outcomeIfNotLost },
     };
   }
 }

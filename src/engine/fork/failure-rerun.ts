@@ -23,26 +23,26 @@ export type FailureRerun = (
  */
 export function createFailureRerun({ commands }: ScenarioDoc, violation: TimedViolation): FailureRerun {
   const keyframes = new Map<string, RunWithRuleSwitch>();
-  const isViolation = (found: TimedViolation) => isSameFailure(found, violation, commands);
+  const isViolation = (candidate: TimedViolation) => isSameFailure(candidate, violation, commands);
   return function* (scenario, share) {
     const until = violation.at + VIOLATION_GRACE_US;
     const moments = [
       ...new Set(scenario.commands.flatMap(({ at }) => (at > 0 && at <= until ? at - 1 : []))),
     ];
     const keyAt = (moment: number) => keyOf(scenario.commands, moment);
-    const known = [...keyframes].filter(([key, { run }]) => key === keyAt(run.world.now));
-    const [newest] = known.map(([, each]) => each).sort((a, b) => b.run.world.now - a.run.world.now);
+    const validKeyframes = [...keyframes].filter(([key, { run }]) => key === keyAt(run.world.now));
+    const [newest] = validKeyframes.map(([, each]) => each).sort((a, b) => b.run.world.now - a.run.world.now);
     const trial = newest?.withCommandsOf(scenario) ?? RunWithRuleSwitch.of(scenario, '', false, violation);
     const { world } = trial.run;
     const before = world.handled;
-    const fails = () => trial.violations.some(isViolation);
+    const hasFailed = () => trial.violations.some(isViolation);
     for (const moment of moments.filter((each) => each > world.now)) {
-      yield* advanceRuleTrial(trial, moment, fails, share);
-      if (world.now === moment && !fails() && keyframes.size < KEYFRAMES_MAX)
+      yield* advanceRuleTrial(trial, moment, hasFailed, share);
+      if (world.now === moment && !hasFailed() && keyframes.size < KEYFRAMES_MAX)
         keyframes.set(keyAt(moment), trial.fork(Infinity));
     }
-    yield* advanceRuleTrial(trial, until, fails, share);
-    return { fails: fails(), events: world.handled - before };
+    yield* advanceRuleTrial(trial, until, hasFailed, share);
+    return { fails: hasFailed(), events: world.handled - before };
   };
 }
 

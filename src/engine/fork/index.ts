@@ -40,22 +40,36 @@ export function* buildForkExplanation({
     rule === null
       ? recordRunUntilViolation(scenario, origin)
       : findStepWhereRuleMatters(scenario, rule, checksThatMustPass(origin, violation), origin);
-  const whole = yield* withProgressRange([0, 0.5], search);
-  const past = recordsBeforeViolation(whole.broken.records, origin);
+  const fullSearch = yield* withProgressRange([0, 0.5], search);
+  const past = recordsBeforeViolation(fullSearch.broken.records, origin);
   const evidence = evidenceFindersOf(origin.says).flatMap((witness) => witness(past));
   const witnessed = ddlCommandIndexesOf(evidence, past, scenario.commands);
-  const needed = minimiseFailingCommands(scenario, origin, witnessed, createFailureRerun(scenario, origin));
-  const { kept, isProved } = yield* withProgressRange([0.5, 1], needed);
-  const records = withoutUnneededFaults(whole.broken.records, scenario.commands, kept);
-  const found = { ...whole, broken: { items: whole.broken.items, leases: whole.broken.leases, records } };
-  const drawn = buildExplanationCards(
-    found,
-    chooseExplainingEvents(found, origin, EVENT_KINDS_BY_RULE[rule ?? ''] ?? {}, isProved),
+  const minimiseTask = minimiseFailingCommands(
+    scenario,
+    origin,
+    witnessed,
+    createFailureRerun(scenario, origin),
   );
-  const needs = {
+  const { kept, isProved } = yield* withProgressRange([0.5, 1], minimiseTask);
+  const records = withoutUnneededFaults(fullSearch.broken.records, scenario.commands, kept);
+  const searchResult = {
+    ...fullSearch,
+    broken: { items: fullSearch.broken.items, leases: fullSearch.broken.leases, records },
+  };
+  const explanation = buildExplanationCards(
+    searchResult,
+    chooseExplainingEvents(searchResult, origin, EVENT_KINDS_BY_RULE[rule ?? ''] ?? {}, isProved),
+  );
+  const neededCommands = {
     all: kept,
-    commands: commandsNotInExplanation(drawn.cards, records, scenario.commands, kept),
+    commands: commandsNotInExplanation(explanation.cards, records, scenario.commands, kept),
     isProved,
   };
-  return { ...drawn, needs, history: buildRaceDiagram(whole, drawn, origin), origin, ending: found.ending };
+  return {
+    ...explanation,
+    needs: neededCommands,
+    history: buildRaceDiagram(fullSearch, explanation, origin),
+    origin,
+    ending: searchResult.ending,
+  };
 }

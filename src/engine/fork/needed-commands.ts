@@ -31,13 +31,13 @@ export function* minimiseFailingCommands(
   const places = scenario.commands.flatMap((each, i) =>
     each.at <= at && !isContinueRunCommand(each) ? i : [],
   );
-  const ends = faultEndingCommands(scenario.commands).filter((_, i) => places.includes(i));
+  const endingCommands = faultEndingCommands(scenario.commands).filter((_, i) => places.includes(i));
   // Never leave out `continueRun`, without which the load differs, or commands after the violation, without which the run may end too
   // early. Postpone the latter until after the rerun, so that none can stand in for a command that is left out.
   const fixed = scenario.commands
     .filter((_, i) => !places.includes(i))
     .map((each) =>
-      isContinueRunCommand(each) || ends.includes(each)
+      isContinueRunCommand(each) || endingCommands.includes(each)
         ? each
         : { ...each, at: Math.max(each.at, at + VIOLATION_GRACE_US + 1) },
     );
@@ -47,15 +47,17 @@ export function* minimiseFailingCommands(
     { scenario: { ...scenario, commands }, finding, linkFingerprint: NO_PRINT },
     { goal: { on: 'violation' }, control: null },
   );
-  let left = 1;
+  let remainingShare = 1;
   for (const jobs of shrinker.dropCommands())
     for (const [i, job] of jobs.entries()) {
-      left *= 0.85;
-      const whole = { ...scenario, commands: sortCommands([...fixed, ...job.scenario.commands]) };
+      remainingShare *= 0.85;
+      const fullScenario = { ...scenario, commands: sortCommands([...fixed, ...job.scenario.commands]) };
       const isAlike = scenario.commands.every(
-        (each, place) => !witnessed.includes(place) || whole.commands.includes(each),
+        (each, place) => !witnessed.includes(place) || fullScenario.commands.includes(each),
       );
-      const { fails, events } = isAlike ? yield* retry(whole, 1 - left) : { fails: false, events: 0 };
+      const { fails, events } = isAlike
+        ? yield* retry(fullScenario, 1 - remainingShare)
+        : { fails: false, events: 0 };
       const answer = { scenario: job.scenario, finding: fails ? finding : null, control: null };
       if (!shrinker.hear({ ...answer, linkFingerprint: NO_PRINT, events, refused: [] }, i)) break;
     }

@@ -32,12 +32,12 @@ export function* findRuleBehindViolation(scenario: ScenarioDoc): TimeSlicedTask<
     );
     if (!hasIt(remaining)) return { ...failure, rule, remaining, tried: tried.slice(0, i + 1), untried: 0 };
   }
-  const together = yield* rulesNeededToPrevent(tried, function* (ids) {
+  const jointRules = yield* rulesNeededToPrevent(tried, function* (ids) {
     const rules = ids.reduce((all, id) => withRuleSwitched(all, id, true), scenario.rules);
     const trial = RunWithRuleSwitch.of({ ...scenario, rules }, '', false, first);
     return !hasIt(yield* firstViolations(trial, hasIt, tried.length / (tried.length + 1)));
   });
-  return { ...failure, rule: null, remaining: [], tried, untried, together };
+  return { ...failure, rule: null, remaining: [], tried, untried, together: jointRules };
 }
 
 /** Runs a scenario with a rule switched on, and returns the checks that still fail. */
@@ -65,11 +65,11 @@ function* firstViolations(
   isEnough: (found: readonly TimedViolation[]) => boolean,
   share: number,
 ): TimeSlicedTask<TimedViolation[]> {
-  const found: TimedViolation[] = [];
+  const violations: TimedViolation[] = [];
   trial.run.listener = ({ at, event }) => {
-    if (event.kind === 'check.violated' && !found.some(({ check }) => check === event.check))
-      found.push({ at, check: event.check, says: event.says });
+    if (event.kind === 'check.violated' && !violations.some(({ check }) => check === event.check))
+      violations.push({ at, check: event.check, says: event.says });
   };
-  yield* advanceRuleTrial(trial, Infinity, () => isEnough(found), share);
-  return found;
+  yield* advanceRuleTrial(trial, Infinity, () => isEnough(violations), share);
+  return violations;
 }

@@ -25,9 +25,9 @@ export function isSameFailure(
   commands: readonly ScenarioCommand[],
 ): boolean {
   if (says[0] !== violation.says[0]) return false;
-  const [found, wanted] = [new Set<unknown>(says), new Set<unknown>(violation.says)];
+  const [actualArgs, expectedArgs] = [new Set<unknown>(says), new Set<unknown>(violation.says)];
   return (
     matchViolation(SCHEMA_SUBJECTS, says) === matchViolation(SCHEMA_SUBJECTS, violation.says) &&
-    commands.every((each) => !('key' in each) || !wanted.has(each.key) || found.has(each.key))
+    commands.every((each) => !('key' in each) || !expectedArgs.has(each.key) || actualArgs.has(each.key))
   );
 }

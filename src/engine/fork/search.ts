@@ -76,11 +76,11 @@ export function* findStepWhereRuleMatters(
       yield (0.4 * part) / KEYFRAMES;
   }
 
-  let left = 0.6;
+  let remainingShare = 0.6;
   function* isSaved(trial: RunWithRuleSwitch, until: SimTime, store?: StoreId): TimeSlicedTask<boolean> {
-    left *= 0.85;
+    remainingShare *= 0.85;
     try {
-      while (!trial.violates(checks, store) && !trial.advance(until, PORTION_ITEMS)) yield 1 - left;
+      while (!trial.violates(checks, store) && !trial.advance(until, PORTION_ITEMS)) yield 1 - remainingShare;
     } catch (error) {
       // A server may assert an invariant that the protocol rule ensures, and fail on state from before the rule was switched on. Such a
       // rerun does not count as preventing the violation.
@@ -103,22 +103,24 @@ export function* findStepWhereRuleMatters(
     step: RuleFlagRead,
   ): TimeSlicedTask<Pick<DecisiveStepSearchResult, 'step' | 'saved'> | null> {
     const store = first.culprit(checks);
-    const later = broken.consultations.filter((each) => each.step > step.step && isOfStore(each, store));
-    if (later.length === 0 || isOfStore(step, store)) return null;
+    const laterFlagReads = broken.consultations.filter(
+      (each) => each.step > step.step && isOfStore(each, store),
+    );
+    if (laterFlagReads.length === 0 || isOfStore(step, store)) return null;
     const without = forkAt({ ...step, step: step.step + 1 });
     yield* isSaved(without, Infinity);
     if (!isOfStore(step, without.culprit(checks))) return null;
-    const own =
-      later[
-        yield* gallopToLastPassing(later, (each) =>
+    const storeFlagRead =
+      laterFlagReads[
+        yield* gallopToLastPassing(laterFlagReads, (each) =>
           isSaved(forkAt(each), violationAt + VIOLATION_GRACE_US, store),
         )
       ];
-    if (own === undefined) return null;
-    const trial = forkAt(own);
+    if (storeFlagRead === undefined) return null;
+    const trial = forkAt(storeFlagRead);
     const saved = new RuleTrialRecording(trial, violationAt + VIOLATION_GRACE_US, probesLeases);
     yield* isSaved(trial, violationAt + VIOLATION_GRACE_US, store);
-    return { step: own, saved };
+    return { step: storeFlagRead, saved };
   }
 
   let candidates = broken.consultations;
@@ -132,10 +134,10 @@ export function* findStepWhereRuleMatters(
     const trial = forkAt(step);
     const saved = new RuleTrialRecording(trial, violationAt + VIOLATION_GRACE_US, probesLeases);
     if (yield* isSaved(trial, Infinity)) {
-      const own = yield* stepOfCulprit(step);
-      return own === null
+      const culpritStep = yield* stepOfCulprit(step);
+      return culpritStep === null
         ? { broken, step, saved, ending: endingOf(trial) }
-        : { broken, ...own, ending: 'later' };
+        : { broken, ...culpritStep, ending: 'later' };
     }
     putOff ??= { step, saved };
     candidates = candidates.slice(0, index);

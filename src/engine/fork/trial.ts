@@ -40,7 +40,7 @@ export class RunWithRuleSwitch {
   onStep: ((step: number, wasConsulted: boolean) => void) | null = null;
 
   /** The number of violations before the protocol rule was switched on. */
-  private earlier = 0;
+  private priorViolationCount = 0;
 
   private constructor(
     readonly run: Run,
@@ -116,7 +116,7 @@ export class RunWithRuleSwitch {
 
   /** True if every check has held since the rule was switched on. */
   get isClean(): boolean {
-    return this.judges.total === this.earlier;
+    return this.judges.total === this.priorViolationCount;
   }
 
   /** Runs at most `itemsMax` queue items. Returns true once the run has reached `until` or has ended. */
@@ -126,7 +126,7 @@ export class RunWithRuleSwitch {
   }
 
   private setSwitch(): void {
-    if (this.steps === this.onFrom) this.earlier = this.judges.total;
+    if (this.steps === this.onFrom) this.priorViolationCount = this.judges.total;
     this.live.isOn = this.steps >= this.onFrom;
     this.live.wasConsulted = false;
   }

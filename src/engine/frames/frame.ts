@@ -218,8 +218,8 @@ function allPeerRows(stores: readonly ShownStore[], regions: readonly RegionRow[
     }
     if (owns.size === 0) return peerRows(shown);
     return peerRows(shown).map((peer) => {
-      const own = owns.get(peer.region);
-      return own === undefined ? peer : { ...peer, own };
+      const ownRange = owns.get(peer.region);
+      return ownRange === undefined ? peer : { ...peer, own: ownRange };
     });
   });
 }
@@ -254,17 +254,17 @@ function regionRows(
 ): RegionRow[] {
   const rows: RegionRow[] = [];
   for (const cluster of ['upstream', 'recovery'] as const) {
-    const mine = stores.filter(({ status }) => status.store.cluster === cluster);
-    const running = mine.filter(({ health }) => health !== 'down');
+    const clusterStores = stores.filter(({ status }) => status.store.cluster === cluster);
+    const running = clusterStores.filter(({ health }) => health !== 'down');
     const table = new RegionTable<Best>();
-    const asked = running.length > 0 ? running : mine;
-    const bests = bestOf(asked);
+    const sourceStores = running.length > 0 ? running : clusterStores;
+    const bests = bestOf(sourceStores);
     for (const best of bests) table.upsert(best);
     // Put back Regions that the table dropped because their leader has not applied its split yet, and so overlaps the new Region. The
     // followers know the remaining range.
     for (const best of bests)
       if (table.byId(best.region.id) === null)
-        table.upsert({ ...best, region: newestOf(best.region, asked) });
+        table.upsert({ ...best, region: newestOf(best.region, sourceStores) });
     for (const best of table.all())
       rows.push(regionRow(best, cluster, cluster === 'upstream' ? changefeeds : [], run));
   }
@@ -273,16 +273,16 @@ function regionRows(
 
 /** Returns each Region as its leader has it, or else as the replica with the newest epoch does. Sorted with older epochs first. */
 function bestOf(stores: readonly ShownStore[]): Best[] {
-  const found = new Map<RegionId, Best>();
+  const bestByRegion = new Map<RegionId, Best>();
   for (const { status, health } of stores) {
-    for (const led of status.regions) {
-      const leader = led.leader && health !== 'down' ? status.store.id : 0;
-      const known = found.get(led.region.id);
-      if (known === undefined || beats(led, leader, known))
-        found.set(led.region.id, { region: led.region, led, leader });
+    for (const replica of status.regions) {
+      const leader = replica.leader && health !== 'down' ? status.store.id : 0;
+      const currentBest = bestByRegion.get(replica.region.id);
+      if (currentBest === undefined || beats(replica, leader, currentBest))
+        bestByRegion.set(replica.region.id, { region: replica.region, led: replica, leader });
     }
   }
-  return [...found.values()].sort(
+  return [...bestByRegion.values()].sort(
     (a, b) => a.region.epoch.version - b.region.epoch.version || a.region.id - b.region.id,
   );
 }

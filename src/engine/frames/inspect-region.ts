@@ -59,8 +59,8 @@ export function inspectRegion(id: RegionId, run: Run): Inspection | null {
 
 export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspection | null {
   const frame = frameOf(run);
-  const shown = frame.peers.find((peer) => peer.region === region && peer.store === store);
-  if (shown === undefined) return null;
+  const peerRow = frame.peers.find((peer) => peer.region === region && peer.store === store);
+  if (peerRow === undefined) return null;
   const row = frame.regions.find((each) => each.id === region);
   const process = run.world.process(storeProcess(store));
   const detail = storeActor(process).detail(region, 1, 0, run.world.now);
@@ -68,45 +68,47 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
     inspectorFact(
       'raft',
       'role',
-      shown.member === 'voter' ? shown.role : ['inspect.role', shown.role, inspectorLabel(shown.member)],
+      peerRow.member === 'voter'
+        ? peerRow.role
+        : ['inspect.role', peerRow.role, inspectorLabel(peerRow.member)],
       'role',
     ),
-    inspectorFact('raft', 'peerId', shown.peer, 'peer'),
-    inspectorFact('raft', 'term', shown.term, 'term'),
+    inspectorFact('raft', 'peerId', peerRow.peer, 'peer'),
+    inspectorFact('raft', 'term', peerRow.term, 'term'),
     inspectorFact(
       'raft',
       'follows',
-      shown.lead === 0 ? inspectorLabel('nobody') : `peer ${shown.lead}`,
+      peerRow.lead === 0 ? inspectorLabel('nobody') : `peer ${peerRow.lead}`,
       'leader',
     ),
-    inspectorFact('log', 'lastIndex', shown.last),
-    inspectorFact('log', 'onDisk', shown.persisted, 'persisted'),
-    inspectorFact('log', 'committed', shown.commit, 'committed'),
-    inspectorFact('log', 'applied', shown.applied, 'applied'),
+    inspectorFact('log', 'lastIndex', peerRow.last),
+    inspectorFact('log', 'onDisk', peerRow.persisted, 'persisted'),
+    inspectorFact('log', 'committed', peerRow.commit, 'committed'),
+    inspectorFact('log', 'applied', peerRow.applied, 'applied'),
   ];
-  if (shown.role === 'follower')
+  if (peerRow.role === 'follower')
     facts.push(
       inspectorFact(
         'raft',
         'electionTimeoutLeft',
-        `${Math.round(shown.electionLeft * 100)} %`,
+        `${Math.round(peerRow.electionLeft * 100)} %`,
         'election timeout',
       ),
     );
-  if (shown.votesNeeded > 0) {
+  if (peerRow.votesNeeded > 0) {
     facts.push(
       inspectorFact(
         'raft',
         'votes',
-        ['inspect.votes', shown.votesGranted, shown.votesRejected, shown.votesNeeded],
+        ['inspect.votes', peerRow.votesGranted, peerRow.votesRejected, peerRow.votesNeeded],
         'vote',
       ),
     );
   }
-  if (shown.note !== '') facts.push(inspectorFact('raft', 'now', shown.note));
+  if (peerRow.note !== '') facts.push(inspectorFact('raft', 'now', peerRow.note));
   facts.push(...safeTsFacts(region, store, run));
   if (detail !== null)
-    facts.push(...detailFacts(detail, shown.role === 'leader'), ...relayFacts(detail, run));
+    facts.push(...detailFacts(detail, peerRow.role === 'leader'), ...relayFacts(detail, run));
   const actions = [
     buildOfferedAction(
       `lead Region ${region} from store ${store}`,
@@ -117,7 +119,7 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
   return {
     ref: `peer:${region}@${store}`,
     title: ['inspect.peer', region, store],
-    subtitle: row === undefined ? shown.role : `${shown.role}, ${row.startWords} … ${row.endWords}`,
+    subtitle: row === undefined ? peerRow.role : `${peerRow.role}, ${row.startWords} … ${row.endWords}`,
     facts,
     log: row === undefined ? null : logMatrix(row, detailsOf(row, run), run),
     actions:
@@ -298,13 +300,13 @@ function raftFacts(row: RegionRow, details: readonly Detail[], run: Run): Inspec
   const facts: InspectionFact[] = [];
   const leader = details.find(({ store }) => store === row.leader);
   if (leader !== undefined) {
-    const left = leader.peer.leaseLeftUs;
+    const leaseLeftUs = leader.peer.leaseLeftUs;
     facts.push(
       inspectorFact('raft', 'term', leader.peer.status.term, 'term'),
       inspectorFact(
         'raft',
         'leaseLeft',
-        left === 0 ? inspectorLabel('noLease') : formatDuration(left),
+        leaseLeftUs === 0 ? inspectorLabel('noLease') : formatDuration(leaseLeftUs),
         'lease',
       ),
       ...memberFacts(leader.peer),
@@ -380,13 +382,13 @@ function regionActions(row: RegionRow, run: Run): OfferedAction[] {
 /* ---- the raft logs side by side ------------------------------------------------------------------------------ */
 
 function detailsOf(row: RegionRow, run: Run): Detail[] {
-  const found: Detail[] = [];
+  const details: Detail[] = [];
   for (const store of row.stores) {
     const process = run.world.process(storeProcess(store));
     const peer = storeActor(process).detail(row.id, 1, 0, run.world.now);
-    if (peer !== null) found.push({ store, process, peer });
+    if (peer !== null) details.push({ store, process, peer });
   }
-  return found;
+  return details;
 }
 
 function logMatrix(row: RegionRow, details: readonly Detail[], run: Run): LogMatrix | null {
@@ -396,7 +398,7 @@ function logMatrix(row: RegionRow, details: readonly Detail[], run: Run): LogMat
   const leader = details.find(({ store }) => store === row.leader);
   const rows = details.map(({ store, process, peer }): LogMatrixRow => {
     const detail = storeActor(process).detail(row.id, first, last - first + 1, run.world.now) ?? peer;
-    const seen =
+    const leaderProgress =
       leader === undefined || leader.store === store
         ? undefined
         : leader.peer.status.progress.find(({ id }) => id === detail.peer);
@@ -407,7 +409,7 @@ function logMatrix(row: RegionRow, details: readonly Detail[], run: Run): LogMat
       commit: detail.status.commit,
       applied: detail.applied,
       persisted: detail.persisted,
-      progress: seen === undefined ? null : followerProgress(seen),
+      progress: leaderProgress === undefined ? null : followerProgress(leaderProgress),
     };
   });
   return { first, rows };

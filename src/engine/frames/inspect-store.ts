@@ -57,12 +57,14 @@ function statusFacts(process: Process, { world, scenario }: Run): InspectionFact
   if (status.evicted) facts.push(inspectorFact('pd', 'mayLead', inspectorLabel('no')));
   if (!hasDisk(process)) facts.push(inspectorFact('disk', 'lost', inspectorLabel('yes')));
   if (status.state !== 'Offline') return facts;
-  const left = pd.regions().filter(({ region }) => region.peers.some(({ storeId }) => storeId === store.id));
-  facts.push(inspectorFact('pd', 'replicasLeft', left.length));
-  for (const { region } of left.slice(0, REGIONS_MAX))
-    for (const [name, why] of pd.idleAbout(region.id, world.now))
+  const remainingRegions = pd
+    .regions()
+    .filter(({ region }) => region.peers.some(({ storeId }) => storeId === store.id));
+  facts.push(inspectorFact('pd', 'replicasLeft', remainingRegions.length));
+  for (const { region } of remainingRegions.slice(0, REGIONS_MAX))
+    for (const [name, idleReason] of pd.idleAbout(region.id, world.now))
       if (name === 'rule-checker')
-        facts.push(inspectorFact('stillThere', untranslatedText(`Region ${region.id}`), why));
+        facts.push(inspectorFact('stillThere', untranslatedText(`Region ${region.id}`), idleReason));
   return facts;
 }
 

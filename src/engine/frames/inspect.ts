@@ -152,8 +152,10 @@ function inspectTable(name: string, run: Run): Inspection | null {
   if (!table) return null;
   const { id, columns, indexes = [], changedTs } = table;
   const names = columns.map((column) => column.name);
-  const downstream = sinkTargetRows(run, []).flatMap(({ process, tables: held = [] }) =>
-    held.flatMap((each) => (each.name === name ? tableDefinitionFacts(untranslatedText(process), each) : [])),
+  const downstream = sinkTargetRows(run, []).flatMap(({ process, tables: targetTables = [] }) =>
+    targetTables.flatMap((each) =>
+      each.name === name ? tableDefinitionFacts(untranslatedText(process), each) : [],
+    ),
   );
   return {
     ref: `table:${name}`,

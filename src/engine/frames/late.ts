@@ -44,8 +44,12 @@ export function markLateRegions(
     if (region === undefined) return { ...row, isLate: true };
     const { leader, lost } = regionLeadership(region, ctx);
     if (leader !== null && !isSubscribed) return { ...row, isLate: true, cause: covering };
-    const found = leader === null ? lost : resolvedTsObstacle(leader, region, ctx);
-    return { ...row, isLate: true, cause: causeOfObstacle(found, ctx.world.now - ctx.ageUs(row.resolvedTs)) };
+    const obstacle = leader === null ? lost : resolvedTsObstacle(leader, region, ctx);
+    return {
+      ...row,
+      isLate: true,
+      cause: causeOfObstacle(obstacle, ctx.world.now - ctx.ageUs(row.resolvedTs)),
+    };
   });
 }
 
@@ -103,8 +107,8 @@ export function markLateViews(streams: readonly StreamRow[], delivery: readonly 
 }
 
 export function pdOutageCause(ctx: CauseSearchContext): Cause | null {
-  const found = ctx.isDisturbed ? pdObstacle(ctx) : null;
-  return blocksAllProgress(found) ? causeOfObstacle(found, ctx.world.now) : null;
+  const obstacle = ctx.isDisturbed ? pdObstacle(ctx) : null;
+  return blocksAllProgress(obstacle) ? causeOfObstacle(obstacle, ctx.world.now) : null;
 }
 
 function marked<Row>(row: Row, isLate: boolean): Row {

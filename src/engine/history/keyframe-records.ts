@@ -60,7 +60,7 @@ export class KeyframeRecordPool implements RecordStorage {
   private readonly unpacked = new Map<Block, Unpacked>();
   /** A cache of record objects, indexed by id modulo its size. */
   private readonly atHand: (KeptEntry | KeptRow | null)[] = Array.from({ length: AT_HAND }, () => null);
-  private fresh: Uint8Array[] = [];
+  private pendingRecords: Uint8Array[] = [];
   private freshTerms: number[] = [];
   private count = 0;
   private packedBytes = 0;
@@ -77,15 +77,15 @@ export class KeyframeRecordPool implements RecordStorage {
   }
 
   add(record: object, kind: number): number {
-    this.fresh.push(must(this.codec, 'codec').writeRecord(record));
+    this.pendingRecords.push(must(this.codec, 'codec').writeRecord(record));
     this.freshTerms.push(kind === ENTRY ? (record as Entry).term : NO_TERM);
     return this.count++;
   }
 
   get(id: number, kind: number): KeptEntry | KeptRow {
     const place = id % AT_HAND;
-    const known = this.atHand[place];
-    if (known?.id === id) return known;
+    const cachedRecord = this.atHand[place];
+    if (cachedRecord?.id === id) return cachedRecord;
     const record = kind === ENTRY ? new KeptEntry(this, id) : new KeptRow(this, id);
     this.atHand[place] = record;
     return record;
@@ -103,19 +103,19 @@ export class KeyframeRecordPool implements RecordStorage {
 
   /** Compresses the log entries and rows added since the last call into a new block. */
   seal(): void {
-    const { fresh } = this;
-    if (fresh.length === 0) return;
+    const { pendingRecords } = this;
+    if (pendingRecords.length === 0) return;
     const out = new ByteWriter();
-    out.varint(fresh.length);
-    for (const { length } of fresh) out.varint(length);
-    for (const bytes of fresh) out.append(bytes, 0, bytes.length);
+    out.varint(pendingRecords.length);
+    for (const { length } of pendingRecords) out.varint(length);
+    for (const bytes of pendingRecords) out.append(bytes, 0, bytes.length);
     const { length } = this.blocks;
     const base = length % ROW === 0 ? null : (this.blocks[length - (length % ROW)] as Block);
     const packed = this.packer.pack(oneSection(out.take()), this.sectionsOf(base));
     const terms = inFewBytes(this.freshTerms);
-    this.blocks.push({ first: this.count - fresh.length, base, packed, terms });
+    this.blocks.push({ first: this.count - pendingRecords.length, base, packed, terms });
     this.packedBytes += packed.bytes.length + (typeof terms === 'number' ? 0 : terms.byteLength);
-    this.fresh = [];
+    this.pendingRecords = [];
     this.freshTerms = [];
   }
 
@@ -150,8 +150,8 @@ export class KeyframeRecordPool implements RecordStorage {
   }
 
   private unpack(block: Block): Unpacked {
-    const known = this.unpacked.get(block);
-    if (known !== undefined) return known;
+    const cachedBlock = this.unpacked.get(block);
+    if (cachedBlock !== undefined) return cachedBlock;
     const base = this.sectionsOf(block.base);
     const { room, starts: old } = this.giveUpOldest() ?? { room: new ScratchBuffer(), starts: NO_STARTS };
     const records = unpackDelta(block.packed, base, room);

@@ -31,20 +31,20 @@ export interface CompressedState<About> {
  *     └──────────────────────────────────────▶┘
  */
 export class DeltaCompressedStates<About> {
-  private readonly kept: CompressedState<About>[] = [];
+  private readonly compressedStates: CompressedState<About>[] = [];
   private packedBytes = 0;
   /** Caches the state that was unpacked last: reads tend to stay close together, and the next state is stored as a delta from it. */
   private unpacked: { readonly of: CompressedState<About>; readonly state: SectionedBytes } | null = null;
   /** An LRU cache of the unpacked states that are stored in full; the most recently used is last. */
   private readonly wholes = new Map<CompressedState<About>, SectionedBytes>();
-  private readonly room = new ScratchBuffer();
+  private readonly scratch = new ScratchBuffer();
   private readonly packer = new DeltaPacker();
 
   /** `wholesMax` is how many of the states that are stored in full are cached decompressed. Reading any delta needs one of them. */
   constructor(private readonly wholesMax: number) {}
 
   get all(): readonly CompressedState<About>[] {
-    return this.kept;
+    return this.compressedStates;
   }
 
   get bytes(): number {
@@ -52,7 +52,7 @@ export class DeltaCompressedStates<About> {
   }
 
   get newest(): CompressedState<About> | null {
-    return this.kept[this.kept.length - 1] ?? null;
+    return this.compressedStates[this.compressedStates.length - 1] ?? null;
   }
 
   push(about: About, unpacked: SectionedBytes): void {
@@ -61,7 +61,7 @@ export class DeltaCompressedStates<About> {
     const base = newest === null ? null : baseFor(place, newest);
     const packed = this.packer.pack(unpacked, this.unpack(base));
     const state = { about, base, packed, place };
-    this.kept.push(state);
+    this.compressedStates.push(state);
     this.packedBytes += packed.bytes.length;
     this.unpacked = { of: state, state: unpacked };
   }
@@ -71,21 +71,21 @@ export class DeltaCompressedStates<About> {
     if (state === null) return NO_SECTIONS;
     if (state.base === null) return this.wholeOf(state);
     if (this.unpacked?.of !== state)
-      this.unpacked = { of: state, state: unpackDelta(state.packed, this.unpack(state.base), this.room) };
+      this.unpacked = { of: state, state: unpackDelta(state.packed, this.unpack(state.base), this.scratch) };
     return this.unpacked.state;
   }
 
   /** Discards the newest state. */
   pop(): void {
-    this.packedBytes -= this.kept.pop()?.packed.bytes.length ?? 0;
+    this.packedBytes -= this.compressedStates.pop()?.packed.bytes.length ?? 0;
   }
 
   /** Drops the serialised state at index `place`. The first state that was a delta from it replaces it as the base of the other such deltas. */
   drop(place: number): void {
-    const [victim] = this.kept.splice(place, 1);
+    const [victim] = this.compressedStates.splice(place, 1);
     if (victim === undefined) return;
     this.packedBytes -= victim.packed.bytes.length;
-    const [successor, ...others] = this.kept
+    const [successor, ...others] = this.compressedStates
       .slice(place, place + GROUP_SIZE)
       .filter(({ base }) => base === victim);
     if (successor === undefined) return;
@@ -105,14 +105,14 @@ export class DeltaCompressedStates<About> {
 
   private wholeOf(state: CompressedState<About>): SectionedBytes {
     const { wholes } = this;
-    const whole = wholes.get(state) ?? unpackDelta(state.packed, NO_SECTIONS, new ScratchBuffer());
+    const unpackedState = wholes.get(state) ?? unpackDelta(state.packed, NO_SECTIONS, new ScratchBuffer());
     wholes.delete(state);
-    wholes.set(state, whole);
+    wholes.set(state, unpackedState);
     for (const oldest of wholes.keys()) {
       if (wholes.size <= this.wholesMax) break;
       wholes.delete(oldest);
     }
-    return whole;
+    return unpackedState;
   }
 }
 
@@ -120,8 +120,8 @@ export class DeltaCompressedStates<About> {
 function baseFor<About>(place: number, newest: CompressedState<About>): CompressedState<About> | null {
   if (place === 0) return null;
   // The lowest set bit of the index `place` is the distance back to the state that serves as its delta base.
-  const wanted = place % ANCHOR_EVERY === 0 ? 0 : place - (place & -place);
+  const basePlace = place % ANCHOR_EVERY === 0 ? 0 : place - (place & -place);
   let base = newest;
-  while (base.place > wanted && base.base !== null) base = base.base;
+  while (base.place > basePlace && base.base !== null) base = base.base;
   return base;
 }

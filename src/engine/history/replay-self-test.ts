@@ -17,7 +17,7 @@ const EVERY = 64;
  */
 export class ReplaySelfTest {
   private run: Run | null = null;
-  private kept = 0;
+  private keyframeCount = 0;
 
   /** `every` is the number of keyframes between two self-tests. */
   constructor(private readonly every = EVERY) {}
@@ -27,7 +27,7 @@ export class ReplaySelfTest {
    * gives the same trace.
    */
   onKept(now: Run, keyframes: Keyframes, replayCheck: ReplayCheck, memory: RunChecker): void {
-    if (++this.kept % this.every !== 0 || keyframes.count < 2) return;
+    if (++this.keyframeCount % this.every !== 0 || keyframes.count < 2) return;
     const run = keyframes.beforeNewest(this.run, now.scenario);
     this.run = run;
     run.scenario = now.scenario;

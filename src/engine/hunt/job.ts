@@ -36,9 +36,9 @@ export function runFailureSearchJob(job: HuntJob): HuntJobResult {
 
 /** Plays a run with every check and past the first violation, the only way to learn whether a client would have noticed. */
 function playToEnd({ scenario }: HuntJob): HuntJobResult {
-  const built = createEngine({ ...scenario, stopOnViolation: false }, { history: false });
-  if (!built.ok) return built;
-  const engine = built.value;
+  const engineResult = createEngine({ ...scenario, stopOnViolation: false }, { history: false });
+  if (!engineResult.ok) return engineResult;
+  const engine = engineResult.value;
   let isCutShort = false;
   try {
     engine.advance(scenario.untilUs);
@@ -99,8 +99,10 @@ function play(job: HuntJob): HuntJobResult {
       marks,
       isJudged,
     });
-  const again = replay(held(scenario, job), job);
-  return again.ok ? ok({ ...again.value, events: events + again.value.events }) : again;
+  const replayResult = replay(held(scenario, job), job);
+  return replayResult.ok
+    ? ok({ ...replayResult.value, events: events + replayResult.value.events })
+    : replayResult;
 }
 
 function checksOf({ checks, harmOnly }: HuntJob): readonly string[] | undefined {
@@ -122,12 +124,12 @@ function held(scenario: ScenarioDoc, { hold }: HuntJob): ScenarioDoc {
 function replay(given: ScenarioDoc, job: HuntJob): HuntJobResult {
   const forViolation = job.goal.on === 'violation';
   const scenario = { ...given, stopWhenDrained: false };
-  const built = createEngine(
+  const engineResult = createEngine(
     { ...scenario, stopOnViolation: forViolation },
     { history: false, checks: withRecoveryChecks(checksOf(job)) },
   );
-  if (!built.ok) return built;
-  const engine = built.value;
+  if (!engineResult.ok) return engineResult;
+  const engine = engineResult.value;
   const paths = new RareEventCounter(scenario, true);
   engine.onRecord = ({ event }) => paths.observe(event);
   const marks = trackFirstCoverageHits(engine);

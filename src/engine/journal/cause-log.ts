@@ -37,7 +37,7 @@ export interface WaitCausePeriod extends Omit<DisruptionCause, 'us'> {
 /** The history of what has kept writes, one read client, one changefeed or one view waiting. */
 export class WaitCauseTrack {
   /** The periods in which each cause of waiting applied, sorted by their ends. The periods of a changefeed's or view's lag do not overlap. */
-  private holds: WaitCausePeriod[] = [];
+  private causePeriods: WaitCausePeriod[] = [];
   private calmPeaks: LagPoint[] = [];
   /** The largest lag that a healthy cluster can have. It stands in for the normal lag until that has been measured. */
   boundUs = 0;
@@ -56,23 +56,23 @@ export class WaitCauseTrack {
 
   /** When the most recent recorded cause of a wait ended; 0 if there is none. */
   get endedAt(): SimTime {
-    return this.holds.at(-1)?.to ?? 0;
+    return this.causePeriods.at(-1)?.to ?? 0;
   }
 
   /** Records a cause of a wait that the sample at `now` has found. If the cause is new, its start is dated no earlier than `earliest`. */
   note(cause: Cause, previous: SimTime, now: SimTime, earliest: SimTime): void {
     const { says, chain, fault, sinceMs, endsAtMs } = cause;
-    const lasting = this.holds.splice(this.endingAfter(previous - 1));
-    const known = lasting.find((hold) => haveSameRoot(hold, cause));
-    const from = known?.from ?? Math.min(now, Math.max(earliest, Math.round(sinceMs * US_PER_MS)));
+    const ongoingPeriods = this.causePeriods.splice(this.endingAfter(previous - 1));
+    const samePeriod = ongoingPeriods.find((hold) => haveSameRoot(hold, cause));
+    const from = samePeriod?.from ?? Math.min(now, Math.max(earliest, Math.round(sinceMs * US_PER_MS)));
     const isFailure =
       fault !== null ||
       waitNeedsUserAction(cause) ||
       rootCausesOf(cause).some(([kind]) => kind === 'cause.down' || kind === 'cause.paused');
     const blocksSince = blocksUntilUserActs(cause) ? sinceMs * US_PER_MS : Infinity;
     const blocksUntil = (endsAtMs ?? 0) * US_PER_MS;
-    const hold = { says, chain, from, isFailure, blocksSince, blocksUntil, ...known, to: now };
-    this.holds.push(...lasting.filter((each) => each !== known), hold);
+    const hold = { says, chain, from, isFailure, blocksSince, blocksUntil, ...samePeriod, to: now };
+    this.causePeriods.push(...ongoingPeriods.filter((each) => each !== samePeriod), hold);
   }
 
   /** Learns the normal lag from the peaks since the previous sample. `stepUs` is the normal time from one peak to the next. */
@@ -108,21 +108,21 @@ export class WaitCauseTrack {
 
   /** Returns the periods of causes that overlap a time range, clipped to that range. */
   between(from: SimTime, to: SimTime): WaitCausePeriod[] {
-    return this.holds
+    return this.causePeriods
       .slice(this.endingAfter(from))
       .filter((hold) => hold.from <= to)
       .map((hold) => ({ ...hold, from: Math.max(from, hold.from), to: Math.min(to, hold.to) }));
   }
 
   truncate(at: SimTime): void {
-    this.holds = this.between(-Infinity, at).filter(({ from }) => from < at);
+    this.causePeriods = this.between(-Infinity, at).filter(({ from }) => from < at);
     this.calmPeaks = this.calmPeaks.filter((peak) => peak.at <= at);
     if ((this.duePeak?.at ?? 0) > at) this.duePeak = null;
     if (this.bornAt > at) this.bornAt = Infinity;
   }
 
   private endingAfter(at: SimTime): number {
-    return lastIndexWhere(this.holds, ({ to }) => to <= at) + 1;
+    return lastIndexWhere(this.causePeriods, ({ to }) => to <= at) + 1;
   }
 }
 
@@ -166,9 +166,9 @@ export class WaitCauseLog {
       const isRaised = excessUs > JITTER_US;
       // Also look for a cause while a fault is active: a stop upstream raises the lag only after the checkpoint has passed what was already
       // in flight.
-      const found = isRaised || ctx.isDisturbed ? changefeedObstacle(id, ctx) : null;
-      if (found !== null && (isRaised || blocksAllProgress(found)))
-        noteLag(track, causeOfObstacle(found, 0), excessUs);
+      const obstacle = isRaised || ctx.isDisturbed ? changefeedObstacle(id, ctx) : null;
+      if (obstacle !== null && (isRaised || blocksAllProgress(obstacle)))
+        noteLag(track, causeOfObstacle(obstacle, 0), excessUs);
       if (log !== undefined)
         track.notePeaks(
           log,

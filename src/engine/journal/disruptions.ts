@@ -137,16 +137,16 @@ function calmBefore(track: WaitCauseTrack, log: CheckpointAgeLog, from: SimTime)
 
 /** Returns the causes of the lag at a peak, leaving out ordinary work and unknown causes. */
 function causesAt(track: WaitCauseTrack, { at, us: lagUs }: LagPoint): DisruptionCause[] {
-  const holds = track.between(at - lagUs, at);
+  const causePeriods = track.between(at - lagUs, at);
   // A small backlog is ordinary: rows also queue behind each barrier in a healthy cluster.
   const isOrdinary = ({ says: [kind] }: WaitCausePeriod) =>
     HEALTHY_LAG_CAUSES.has(kind) ||
     kind === 'cause.unknown' ||
     (kind === 'cause.backlog' && lagUs <= track.boundUs);
   return lagBreakdownRows(track, at, lagUs).flatMap(({ cause, bars }) => {
-    const first = cause && holds.find((hold) => haveSameRoot(hold, cause));
+    const first = cause && causePeriods.find((hold) => haveSameRoot(hold, cause));
     if (first === null || first === undefined || isOrdinary(first)) return [];
-    if (isCovered(first, holds)) return [];
+    if (isCovered(first, causePeriods)) return [];
     const { says, chain, from, isFailure } = first;
     const us = totalDurationOf(bars);
     return { says, chain, from, us, isFailure: isFailure && us >= SAMPLE_INTERVAL_US };

@@ -65,7 +65,7 @@ export class RecentRaftBatches {
    */
   since(after: SimTime, preferred: RegionId): RaftMessageRow[] {
     const rows: RaftMessageRow[] = [];
-    const taken = new Map<RegionId, number>();
+    const countByRegion = new Map<RegionId, number>();
     for (let i = this.count - 1; i >= Math.max(0, this.count - BATCHES_KEPT); i--) {
       const { seq, from, to, sentAt, dueAt, message } = this.batches[i % BATCHES_KEPT] as Delivery;
       if (dueAt <= after) break;
@@ -73,9 +73,9 @@ export class RecentRaftBatches {
       const refused = new Set(this.refused[i % BATCHES_KEPT]);
       for (const item of (message as RaftBatch).items) {
         const { region, message: raft } = item;
-        const count = taken.get(region) ?? 0;
+        const count = countByRegion.get(region) ?? 0;
         if (count >= ROWS_PER_REGION || (rows.length >= ROWS_MAX && region !== preferred)) continue;
-        taken.set(region, count + 1);
+        countByRegion.set(region, count + 1);
         rows.push({
           seq,
           region,

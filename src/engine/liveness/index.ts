@@ -64,18 +64,23 @@ export function judgeRecoveryCheck(
   run: Run,
 ): PendingRecoveryCheck | null {
   const { world, schedule, watch } = run;
-  const why = whyNotRecovered(recoveryCheck, run);
+  const reason = whyNotRecovered(recoveryCheck, run);
   // Applied entries count as progress, since a replica that is far behind may take long to catch up.
   const steps =
-    watch.progress.steps + (why?.[0] === 'replicas-differ.region' ? sumOfAppliedIndexes(why[1], world) : 0);
+    watch.progress.steps +
+    (reason?.[0] === 'replicas-differ.region' ? sumOfAppliedIndexes(reason[1], world) : 0);
   // A rolling restart may legitimately wait a minute for each store whose leaders cannot leave.
   const isProgressing =
     steps !== recoveryCheck.steps ||
     schedule.rolling !== null ||
-    (why?.[0] === 'not-drained.request' && isAsleep(run));
-  if (why === null || (!isProgressing && world.now - recoveryCheck.steppedAt >= recoveryCheck.timeoutUs)) {
-    const region = why?.[0] === 'not-drained.region' || why?.[0] === 'replicas-differ.region' ? why[1] : 0;
-    world.trace('', why === null ? { kind: 'run.recovered' } : { kind: 'run.stuck', says: why, region });
+    (reason?.[0] === 'not-drained.request' && isAsleep(run));
+  if (reason === null || (!isProgressing && world.now - recoveryCheck.steppedAt >= recoveryCheck.timeoutUs)) {
+    const region =
+      reason?.[0] === 'not-drained.region' || reason?.[0] === 'replicas-differ.region' ? reason[1] : 0;
+    world.trace(
+      '',
+      reason === null ? { kind: 'run.recovered' } : { kind: 'run.stuck', says: reason, region },
+    );
     return null;
   }
   const client = world.process(FIRST_CLIENT_ID);
@@ -133,12 +138,12 @@ function leakIn({ world, schedule }: Run): ViolationStatement | null {
 /** Returns the id of a fault, process or changefeed that a command could still heal, restart or resume. */
 function unhealedIn({ world, schedule }: Run): string | undefined {
   if (schedule.lost) return schedule.faults[0]?.id;
-  const away = [...world.allProcesses()].find(
+  const absentProcess = [...world.allProcesses()].find(
     (process) => process.health !== 'up' && hasDisk(process) && !isStoreDeclaredFailed(process.id, world),
   );
   return (
     schedule.faults[0]?.id ??
-    away?.id ??
+    absentProcess?.id ??
     [...schedule.changefeeds].find((id) => stateOfChangefeed(id, world) === 'stopped')
   );
 }

@@ -90,7 +90,10 @@ function rateOf(points: readonly Point[], now: number, seconds: number): number 
   let toStart = first.at - (now - seconds);
   if (increase > 0 && first.value >= 0) toStart = Math.min(toStart, covered * (first.value / increase));
   const toEnd = now - last.at;
-  const near = step * 1.1;
-  const reach = covered + (toStart < near ? toStart : step / 2) + (toEnd < near ? toEnd : step / 2);
+  const extrapolationThreshold = step * 1.1;
+  const reach =
+    covered +
+    (toStart < extrapolationThreshold ? toStart : step / 2) +
+    (toEnd < extrapolationThreshold ? toEnd : step / 2);
   return increase * (reach / covered / seconds);
 }

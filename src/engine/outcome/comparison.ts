@@ -79,17 +79,17 @@ export class PairedRunComparison {
       while (a.advance(from - 1, this.itemsMax) >= this.itemsMax) yield;
     }
     const waitsUs = Math.max(a.watch.thresholds.waitsUs, b.watch.thresholds.waitsUs);
-    let left: readonly Effect[] = [];
-    for (let pair = 0; pair < RUN_PAIRS_TO_CONFIRM && (pair === 0 || left.length > 0); pair++) {
+    let remainingEffects: readonly Effect[] = [];
+    for (let pair = 0; pair < RUN_PAIRS_TO_CONFIRM && (pair === 0 || remainingEffects.length > 0); pair++) {
       const other = Object.assign((from > 0 ? a : b).clone(), { scenario: b.scenario });
       const differences = metricDifferencesOf(
         yield* this.measure(a.clone(), pair, shared),
         yield* this.measure(other, pair, shared),
         waitsUs,
       );
-      left = pair === 0 ? differences : reproducedDifferences(left, differences);
+      remainingEffects = pair === 0 ? differences : reproducedDifferences(remainingEffects, differences);
     }
-    return left;
+    return remainingEffects;
   }
 
   /** Plays one of two compared runs and returns its metrics. `shared` holds the measurements of the beginning that both runs have in common. */

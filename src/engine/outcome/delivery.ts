@@ -49,7 +49,7 @@ export function changefeedAndViewStates(
     const overtakenUs = overtaken === undefined ? 0 : tsLagUs(pdTimeUs(run.world), overtaken.oldestTs);
     const waitUs = Math.max(lag ?? 0, overtakenUs);
     const cause = lag === null ? null : changefeedLagCause(id, waitUs, ctx);
-    const lacking = arrival?.lacking ?? null;
+    const missingCount = arrival?.lacking ?? null;
     return {
       ...{
         id,
@@ -60,7 +60,7 @@ export function changefeedAndViewStates(
         starting,
       },
       // Changes after a finished changefeed's target ts do not count as missing.
-      lacking: lacking !== null && endOf(run, id) === 'finished' ? (arrival?.wrong ?? 0) : lacking,
+      lacking: missingCount !== null && endOf(run, id) === 'finished' ? (arrival?.wrong ?? 0) : missingCount,
       wrong: run.schedule.lost ? 0 : (arrival?.wrong ?? 0),
       ...(lag === null || overtaken === undefined ? {} : { overtaken: overtaken.keys }),
       ...(wrongTables.length === 0 ? {} : { wrongTables }),
@@ -203,11 +203,11 @@ function viewDelivery(run: Run, view: ViewPosition, ctx: CauseSearchContext): De
     ...{ ...UNTROUBLED, lagMs: inMs(lag), starting: ageUs === null },
     ...{ lacking: null, wrong: 0, lost: 0, target: null },
   };
-  const halted = (state: 'failed' | 'stopped', why: DeliveryReason): Delivery => ({
+  const halted = (state: 'failed' | 'stopped', reason: DeliveryReason): Delivery => ({
     ...entry,
     state,
-    why,
-    cause: stoppedViewCause(why, run.world.now - lag),
+    why: reason,
+    cause: stoppedViewCause(reason, run.world.now - lag),
   });
   if (view.isTruncated) return halted('failed', must(view.heldBy().at(-1), 'why a view is truncated'));
   if (endOf(run, changefeed) === 'removed') return halted('stopped', ['delivery.source-removed', changefeed]);

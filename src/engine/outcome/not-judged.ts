@@ -42,11 +42,17 @@ function hasYetToDrain({ scenario, schedule, atRest }: Run): boolean {
 function stoppedEarly({ state, scenario, world, schedule }: Run): Caveat[] {
   if (state !== 'full') return [];
   const memory = ofRun('memory', ['unjudged.memory', world.now, scenario.untilUs]);
-  const left = scenario.commands.slice(schedule.executed).filter(({ at }) => at <= scenario.untilUs);
-  if (left[0] === undefined) return [memory];
+  const remainingCommands = scenario.commands
+    .slice(schedule.executed)
+    .filter(({ at }) => at <= scenario.untilUs);
+  if (remainingCommands[0] === undefined) return [memory];
   return [
     memory,
-    { ...ofRun('script', ['unjudged.script', left.length, left[0].at]), size: left.length, unit: 'commands' },
+    {
+      ...ofRun('script', ['unjudged.script', remainingCommands.length, remainingCommands[0].at]),
+      size: remainingCommands.length,
+      unit: 'commands',
+    },
   ];
 }
 

@@ -93,13 +93,13 @@ export class RegionOutageTracker {
     let isCurrent: ((region: Region) => boolean) | undefined;
     for (const region of regionsOf(world, working).values()) {
       const hasLeader = this.applied.get(region.id) !== undefined;
-      const known = this.stops.get(region.id);
+      const knownStop = this.stops.get(region.id);
       // Verify that a Region which was unavailable at the last check still exists: it can recover and be merged away between two checks.
-      if (!hasLeader || known !== undefined) {
+      if (!hasLeader || knownStop !== undefined) {
         isCurrent ??= regionExistsAmong(regionsOf(world));
         if (!isCurrent(region)) continue;
       }
-      stops.set(region.id, this.stopOf(region, hasLeader, known, world));
+      stops.set(region.id, this.stopOf(region, hasLeader, knownStop, world));
     }
     return stops;
   }

@@ -30,8 +30,8 @@ export function outcomeOf(
   const delivery = changefeedAndViewStates(run, checkResults, ctx);
   const caveats = caveatsOf(run, checkResults, delivery);
   const violated = checkResults.checks.filter(({ violations }) => violations > 0);
-  const judged = checkResults.checks.filter(({ evaluations }) => evaluations > 0);
-  const excused = judged
+  const evaluatedChecks = checkResults.checks.filter(({ evaluations }) => evaluations > 0);
+  const excused = evaluatedChecks
     .filter(
       ({ id, violations }) =>
         violations === 0 && caveats.some(({ kind, check }) => kind === 'damage' && check === id),
@@ -42,7 +42,7 @@ export function outcomeOf(
   const parts = {
     atMs: run.world.now / US_PER_MS,
     safety: {
-      judged: judged.length,
+      judged: evaluatedChecks.length,
       violated: violated.map(({ id }) => id),
       noticed: violated.filter(({ noticeable }) => noticeable).map(({ id }) => id),
       ...(excused.length > 0 && { excused }),
@@ -72,23 +72,23 @@ function notCarriedOut(
   return schedule.orders.unfinished(schedule.situation(scenario, world)).flatMap(({ at, order, ...each }) => {
     const ageUs = world.now - at;
     const mayHaveCause = each.state === 'waiting' || each.why[0] === 'cancel.timed-out';
-    const found =
+    const obstacle =
       mayHaveCause && ageUs > readOutageThresholdUs(watch.thresholds.waitsUs)
         ? adminOrderObstacle(order, present)
         : null;
     // A transfer of leadership copies nothing, so it has no reason to take long.
     const isTransfer = order[0] === 'operator' && order[2].type === 'transfer-leader';
     const isLate =
-      blocksAllProgress(found) || (ageUs > LATE_US && (isTransfer || !AT_WORK.includes(each.why[0])));
+      blocksAllProgress(obstacle) || (ageUs > LATE_US && (isTransfer || !AT_WORK.includes(each.why[0])));
     const hasCause =
       each.state === 'waiting'
-        ? isLate && (found !== null || !isTransfer)
-        : blocksAllProgress(found) && (found?.since ?? Infinity) <= at + LATE_US;
+        ? isLate && (obstacle !== null || !isTransfer)
+        : blocksAllProgress(obstacle) && (obstacle?.since ?? Infinity) <= at + LATE_US;
     if (each.state === 'waiting' && state === 'running' && !isLate) return [];
     return {
       ...each,
       atMs: at / US_PER_MS,
-      cause: hasCause ? causeOfObstacle(found, at) : null,
+      cause: hasCause ? causeOfObstacle(obstacle, at) : null,
     };
   });
 }

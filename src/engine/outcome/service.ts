@@ -96,7 +96,7 @@ export class WriteAvailabilityMeter {
   private ended = new QuantileSketch();
   private gaps = new ServiceGapLog();
   /** The periods in which any write waited, including merely slow ones. Only their union is used. */
-  private waits = new ServiceGapLog();
+  private waitPeriods = new ServiceGapLog();
   /** The ongoing gaps in service that cover all keys, keyed by the stopped client, or by '' for a disaster or switchover. */
   private standstills = new Map<ProcessId, UnavailabilityInterval>();
   /**
@@ -232,7 +232,7 @@ export class WriteAvailabilityMeter {
 
   /** For how long at least one write has been slow or without service. */
   waitingUs(now: SimTime): number {
-    return this.waits.totalUs(now - (this.oldestWaitingUs(now) ?? 0), now);
+    return this.waitPeriods.totalUs(now - (this.oldestWaitingUs(now) ?? 0), now);
   }
 
   /**
@@ -286,7 +286,7 @@ export class WriteAvailabilityMeter {
     copy.refusals = this.refusals;
     copy.slow = this.slow;
     copy.readerStops = this.readerStops;
-    copy.waits = this.waits.clone();
+    copy.waitPeriods = this.waitPeriods.clone();
     copy.failed = this.failed;
     copy.failedReads = this.failedReads;
     copy.open = new Map(this.open);
@@ -385,7 +385,7 @@ export class WriteAvailabilityMeter {
     const { now } = world;
     const tookUs = now - write.firstAt;
     const hasWaited = tookUs > this.thresholds.waitsUs;
-    if (hasWaited) this.waits.cover(write.firstAt, now);
+    if (hasWaited) this.waitPeriods.cover(write.firstAt, now);
     if (hasWaited || isAnswer(how)) this.slowestUs = Math.max(this.slowestUs ?? 0, tookUs);
     tell({ is: 'ended', n: this.events++, at: now, request, how, tookUs });
   }
@@ -456,8 +456,8 @@ export class WriteAvailabilityMeter {
       for (const { slot } of client.busyThreads()) {
         const write = this.open.get(slot.request);
         if (write === undefined || world.now - write.at <= this.thresholds.waitsUs) continue;
-        const awaited = { ...keysAt(client.awaitedKey(slot), process, world), zone: process.zone };
-        this.open.set(slot.request, { ...write, awaited });
+        const awaitedKeys = { ...keysAt(client.awaitedKey(slot), process, world), zone: process.zone };
+        this.open.set(slot.request, { ...write, awaited: awaitedKeys });
       }
     }
   }

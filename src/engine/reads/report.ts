@@ -110,13 +110,13 @@ export function readerWarnings(run: Run, format: (cause: ClientFailure) => strin
   return readClientTallies(run).flatMap(({ id, process, tally }) => {
     const { issued, failed, lastFailure, served, fallbacks } = tally;
     const { sinceUs, lengthUs, cause } = tally.longestOutage(run.world.now);
-    const why = cause === null ? 'no store answered' : format(cause);
+    const reasonText = cause === null ? 'no store answered' : format(cause);
     const stop = stopsOf(process.id, run).find(({ isOpen }) => isOpen);
     const warnings = [
       stop !== undefined && `has been ${process.health} since ${formatTimeToMs(stop.sinceUs)}`,
       issued === 0 && 'has made no read',
       lengthUs > SILENT_ELECTIONS * run.watch.thresholds.electionUs &&
-        `had no answer for ${formatDuration(lengthUs)} from ${formatTimeToMs(sinceUs)} on: ${why}`,
+        `had no answer for ${formatDuration(lengthUs)} from ${formatTimeToMs(sinceUs)} on: ${reasonText}`,
       fallbacks > served.stale &&
         `got ${fallbacks} of ${countWithNoun(fallbacks + served.stale, 'key')} of its stale reads another way: the replica that it asked first was away, had a lock, or had a safe ts older than the read`,
       lastFailure !== null &&

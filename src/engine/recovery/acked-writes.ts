@@ -39,11 +39,11 @@ export class AckedWrites {
   /** The upstream versions of table rows. They are kept because an undo or a flashback does not say which version it restores. */
   private versions: Written[] = [];
   /** For each key, the upstream timestamp of the version that the downstream cluster shows. */
-  private shown = new CopyOnWriteNumbers();
+  private downstreamTsByKey = new CopyOnWriteNumbers();
   private locks = new Map<string, Locked>();
   private batches = new Map<number, number>();
   private tidyAt = TIDY_FROM;
-  /** Counts the changes to the acknowledged writes (`acked`) and the downstream versions (`shown`), so that caches can detect them. */
+  /** Counts the changes to the acknowledged writes (`acked`) and the downstream versions (`downstreamTsByKey`), so that caches can detect them. */
   private changes = 0;
   /** The timestamp of the newest change that has arrived downstream. */
   applied = TS_ZERO;
@@ -110,19 +110,19 @@ export class AckedWrites {
    * Tables that a filter leaves out do not count.
    */
   missing(ts: Ts | null = null): readonly MissingTxn[] {
-    const lacks = (row: AckedWrite): boolean =>
+    const isMissing = (row: AckedWrite): boolean =>
       row.ts > (ts ?? this.shownOf(row.key)) &&
       !this.shared.writes.isLate(row.key, row.ts) &&
       !this.shared.replicated.leaveOut(this.database, row.key, row.ts);
     const units = new Map(
       this.acked
-        .filter(lacks)
+        .filter(isMissing)
         .map((row) => [row.unit, { ts: row.ts, keys: [] as string[], missing: [] as string[] }]),
     );
     for (const row of this.acked) {
       const unit = units.get(row.unit);
       unit?.keys.push(row.key);
-      if (unit !== undefined && lacks(row)) unit.missing.push(row.key);
+      if (unit !== undefined && isMissing(row)) unit.missing.push(row.key);
     }
     return [...units.values()].toSorted((a, b) => a.ts - b.ts);
   }
@@ -131,7 +131,7 @@ export class AckedWrites {
     const copy = new AckedWrites(shared, this.database);
     copy.acked = this.acked.slice();
     copy.versions = this.versions.slice();
-    copy.shown = this.shown.clone();
+    copy.downstreamTsByKey = this.downstreamTsByKey.clone();
     copy.locks = new Map(this.locks);
     copy.batches = new Map(this.batches);
     copy.tidyAt = this.tidyAt;
@@ -188,18 +188,19 @@ export class AckedWrites {
    * oldest that the downstream does not show yet.
    */
   private nextDeletion(key: string): Ts {
-    const shown = this.shownOf(key) as Ts;
+    const downstreamTs = this.shownOf(key) as Ts;
     return (
-      this.versions.find((each) => each.key === key && each.value === null && each.ts > shown)?.ts ?? shown
+      this.versions.find((each) => each.key === key && each.value === null && each.ts > downstreamTs)?.ts ??
+      downstreamTs
     );
   }
 
   private shownOf(key: string): number {
-    return this.shown.get(this.shared.keys.idOf(key));
+    return this.downstreamTsByKey.get(this.shared.keys.idOf(key));
   }
 
   private show(key: string, ts: Ts): void {
-    this.shown.set(this.shared.keys.idOf(key), ts);
+    this.downstreamTsByKey.set(this.shared.keys.idOf(key), ts);
     this.applied = maxTs(this.applied, ts);
     this.changes++;
   }

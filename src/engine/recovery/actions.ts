@@ -253,8 +253,10 @@ function whyNotSwitchOver({
     changefeed.endKey === '' &&
     changefeed.targetTs === undefined &&
     writesToTikv(sinkOfChangefeed(id, world));
-  const alone = other === undefined && !hasPendingChangefeedRequests({ scenario, world, commandState });
-  return carriesAll && alone && stateOfChangefeed(id, world) === 'normal' ? null : ['no.switchover-feed'];
+  const isOnlyFeed = other === undefined && !hasPendingChangefeedRequests({ scenario, world, commandState });
+  return carriesAll && isOnlyFeed && stateOfChangefeed(id, world) === 'normal'
+    ? null
+    : ['no.switchover-feed'];
 }
 
 function whyNotRestore({ scenario, world, commandState }: ActionPreconditionState): RefusalStatement | null {

@@ -40,7 +40,7 @@ export class DisasterLosses {
    */
   private reachable = new CheckpointAgeLog();
   private recoverable = NO_RECOVERY_POINTS;
-  private way: RecoveryReport['way'] = null;
+  private recoveryMethod: RecoveryReport['way'] = null;
   private claimedTs: Ts | null = null;
   /** The phases of the recovery so far. The first begins with the disaster. */
   private phases: readonly Phase[] = [];
@@ -71,7 +71,7 @@ export class DisasterLosses {
   observe(at: SimTime, event: TraceEvent): void {
     const { kind } = event;
     // Writes after a finished switchover do not count towards its losses.
-    if (this.way !== 'switchover' || !this.ended)
+    if (this.recoveryMethod !== 'switchover' || !this.ended)
       this.acked.observe(event, this.rewindable === null ? TS_MAX : (this.points[0] ?? TS_ZERO));
     if (kind === 'syncpoint.written' && event.changefeed === this.rewindable)
       this.points = [...this.points, event.primaryTs].slice(-FLASHBACK_SYNCPOINTS_MAX);
@@ -83,7 +83,7 @@ export class DisasterLosses {
     if (kind === 'redo.durable') this.durable = event.resolved;
     if (kind === 'syncpoint.written' || kind === 'redo.durable') this.noteReachable(at);
     if (kind === 'command.applied' && (event.action === 'disaster' || event.action === 'switchover')) {
-      this.way = event.action === 'switchover' ? 'switchover' : null;
+      this.recoveryMethod = event.action === 'switchover' ? 'switchover' : null;
       this.enter('wait', at);
     } else if (this.phases.length > 0) this.follow(at, event);
   }
@@ -122,22 +122,22 @@ export class DisasterLosses {
 
   /** Returns the recovery report; null before a disaster or switchover. `equal` is true if no check found a difference after the recovery. */
   report(now: SimTime, equal: boolean): RecoveryReport | null {
-    const { servedAt, claimedTs, way, phases, ended } = this;
+    const { servedAt, claimedTs, recoveryMethod, phases, ended } = this;
     const disasterAt = phases[0]?.at;
     if (disasterAt === undefined) return null;
-    const over = servedAt ?? now;
+    const endedAt = servedAt ?? now;
     // A switchover loses nothing: it waits for the changes in flight, and no write lies between its last write and its timestamp.
     const { rpoMs, lostTxns, tornTxns } =
-      way === 'switchover'
+      recoveryMethod === 'switchover'
         ? lossAt(ended ? this.lacking() : sumOf([]), disasterAt, null)
         : this.lossSince(disasterAt);
     return {
-      ...{ way, disasterAtMs: disasterAt / US_PER_MS, claimedTs, rpoMs },
+      ...{ way: recoveryMethod, disasterAtMs: disasterAt / US_PER_MS, claimedTs, rpoMs },
       rtoMs: servedAt === null ? null : (servedAt - disasterAt) / US_PER_MS,
       phases: phases
         .map(({ name, at }, i) => ({
           name,
-          ms: (Math.min(over, phases[i + 1]?.at ?? over) - at) / US_PER_MS,
+          ms: (Math.min(endedAt, phases[i + 1]?.at ?? endedAt) - at) / US_PER_MS,
         }))
         .filter(({ ms }) => ms > 0),
       ...{ lostTxns, tornTxns, equal: ended ? equal : null },
@@ -168,7 +168,7 @@ export class DisasterLosses {
     copy.points = this.points;
     copy.durable = this.durable;
     copy.reachable = this.reachable.upTo(Infinity);
-    copy.way = this.way;
+    copy.recoveryMethod = this.recoveryMethod;
     copy.claimedTs = this.claimedTs;
     copy.phases = this.phases;
     copy.ended = this.ended;
@@ -227,7 +227,7 @@ export class DisasterLosses {
         return;
       case 'backup.restored':
       case 'recovery.served':
-        this.way ??= 'restore';
+        this.recoveryMethod ??= 'restore';
         this.servedAt = at;
         this.enter('wait', at);
         return;
@@ -239,7 +239,7 @@ export class DisasterLosses {
   }
 
   private begin(way: RecoveryReport['way'], claimedTs: Ts | null): void {
-    this.way = way;
+    this.recoveryMethod = way;
     this.claimedTs = claimedTs;
     this.ended = false;
     this.servedAt = null;

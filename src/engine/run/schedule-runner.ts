@@ -73,7 +73,7 @@ export class ScheduleRunner implements StateFromCommands {
   load: StateFromCommands['load'] = null;
   /** When to tell new or restarted clients what `continueRun` and `setLoad` have made of their load; Infinity if none needs telling. */
   private loadsDueAt = Infinity;
-  private awaited: readonly Awaited[];
+  private awaitedEntries: readonly Awaited[];
   private churns: RegionChurn[];
 
   constructor(scenario: ScenarioDoc, from: ScheduleRunner | null = null) {
@@ -96,14 +96,14 @@ export class ScheduleRunner implements StateFromCommands {
       this.isContinued = from.isContinued;
       this.load = from.load;
       this.loadsDueAt = from.loadsDueAt;
-      this.awaited = from.awaited;
+      this.awaitedEntries = from.awaitedEntries;
       this.churns = from.churns.map((churn) => churn.clone());
       return;
     }
     const { changefeeds } = scenario.cluster;
     this.changefeeds = changefeedIds(changefeeds);
     this.askedAt = new Map([...changefeedIds(changefeeds.filter(isInitialChangefeed))].map((id) => [id, 0]));
-    this.awaited = changefeeds
+    this.awaitedEntries = changefeeds
       .filter((spec) => !isInitialChangefeed(spec))
       .map((spec) => ({ spec, dueAt: spec.after === undefined ? spec.atUs : Infinity }));
     const root = Rng.fromSeed(scenario.seed);
@@ -113,7 +113,7 @@ export class ScheduleRunner implements StateFromCommands {
   /** When the next scheduled action is due; Infinity if there is none. */
   nextAt(scenario: ScenarioDoc): SimTime {
     let next = scenario.commands[this.executed]?.at ?? Infinity;
-    for (const { dueAt } of this.awaited) if (dueAt < next) next = dueAt;
+    for (const { dueAt } of this.awaitedEntries) if (dueAt < next) next = dueAt;
     for (const churn of this.churns) if (churn.nextAt < next) next = churn.nextAt;
     if (this.rolling !== null && this.rolling.nextAt < next) next = this.rolling.nextAt;
     if (this.failover !== null && this.failover.nextAt < next) next = this.failover.nextAt;
@@ -138,11 +138,11 @@ export class ScheduleRunner implements StateFromCommands {
 
   /** Schedules the changefeeds that wait for a workload's progress. Returns true if one was scheduled just now. */
   private followWorkloads(progress: RunProgress, now: SimTime): boolean {
-    let found = false;
-    for (const { spec, dueAt } of this.awaited)
-      if (dueAt === Infinity && this.hasCome(spec, progress)) found = true;
-    if (!found) return false;
-    this.awaited = this.awaited.map((entry) =>
+    let hasNewlyDue = false;
+    for (const { spec, dueAt } of this.awaitedEntries)
+      if (dueAt === Infinity && this.hasCome(spec, progress)) hasNewlyDue = true;
+    if (!hasNewlyDue) return false;
+    this.awaitedEntries = this.awaitedEntries.map((entry) =>
       entry.dueAt === Infinity && this.hasCome(entry.spec, progress)
         ? { spec: entry.spec, dueAt: now + entry.spec.atUs }
         : entry,
@@ -186,7 +186,7 @@ export class ScheduleRunner implements StateFromCommands {
       world.external(() => tellClientsTheirLoad(this.situation(scenario, world)));
       return;
     }
-    const due = this.awaited.find((entry) => entry.dueAt <= now);
+    const due = this.awaitedEntries.find((entry) => entry.dueAt <= now);
     if (due !== undefined) {
       this.create(due, stage({ command: null, says: ['do.create-changefeed', due.spec.id] }));
       return;
@@ -226,7 +226,7 @@ export class ScheduleRunner implements StateFromCommands {
 
   private create({ spec }: Awaited, { world, give }: ActionContext): void {
     this.noteAsked(spec.id, world.now);
-    this.awaited = this.awaited.filter((entry) => entry.spec !== spec);
+    this.awaitedEntries = this.awaitedEntries.filter((entry) => entry.spec !== spec);
     // Skip a changefeed that was removed before it was due.
     if (this.generations.has(spec.id)) return;
     world.external(() => give(['begin', specOfChangefeed(spec, 'beginning')]));
@@ -248,12 +248,14 @@ export class ScheduleRunner implements StateFromCommands {
         world.trace('', { kind: 'command.refused', id, action: action.do, reason });
         return;
       }
-      const against = whyUserActionIsRefused(action, this.situation(scenario, world));
-      if (against !== null)
-        this.discouraged = [...this.discouraged, { id, at: world.now, action, reason: against }];
+      const refusal = whyUserActionIsRefused(action, this.situation(scenario, world));
+      if (refusal !== null)
+        this.discouraged = [...this.discouraged, { id, at: world.now, action, reason: refusal }];
       const says = describeActionWithNames(action, world);
-      const given = ACTION_DECLARATIONS[action.do].hashedAsTyped ? typedActionStatement(action) : says;
-      world.trace('', { kind: 'command.applied', id, action: action.do, given, says });
+      const hashedStatement = ACTION_DECLARATIONS[action.do].hashedAsTyped
+        ? typedActionStatement(action)
+        : says;
+      world.trace('', { kind: 'command.applied', id, action: action.do, given: hashedStatement, says });
       performAction(action, stage({ command: this.executed - 1, says }));
     });
   }

@@ -66,10 +66,10 @@ export function clientActor(process: Process): ClientActor {
 
 /** How long the unanswered operations have waited. Latencies alone would look best when the slowest operations never end. */
 export function unansweredRequestAges(world: World): QuantileSketch {
-  const waits = new QuantileSketch();
+  const latencies = new QuantileSketch();
   for (const process of world.allProcesses()) {
     if (process.kind !== 'client' || process.health === 'down') continue;
-    waits.merge(clientActor(process).unansweredLatencies(world.now));
+    latencies.merge(clientActor(process).unansweredLatencies(world.now));
   }
-  return waits;
+  return latencies;
 }

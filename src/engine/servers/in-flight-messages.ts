@@ -104,7 +104,7 @@ function pushBatch(rows: InFlightMessageRow[], delivery: Delivery, batch: RaftBa
     else group.push(item);
   }
   let k = 0;
-  let left = batch.items.length;
+  let itemsLeft = batch.items.length;
   for (const [region, items] of groups) {
     const first = items[0] as RegionRaftMessage;
     const isLast = k === ROWS_PER_BATCH - 1 && groups.size > ROWS_PER_BATCH;
@@ -114,11 +114,11 @@ function pushBatch(rows: InFlightMessageRow[], delivery: Delivery, batch: RaftBa
       label: raftLabel(first.message),
       shape: raftShape(first.message),
       region: isLast ? 0 : region,
-      count: isLast ? left : items.length,
+      count: isLast ? itemsLeft : items.length,
       ...(!isLast && isRaftMessageRejected(first, delivery.to, world) && { refused: true }),
     });
     if (isLast) return;
-    left -= items.length;
+    itemsLeft -= items.length;
     k++;
   }
 }

@@ -38,12 +38,13 @@ export function addPd(builder: WorldBuilder, cluster: ClusterName, start: PdInit
   const { config: common, rules } = builder.scenario;
   const gcLifeTimeUs = cluster === 'recovery' ? builder.scenario.cluster.recovery?.gcLifeTimeUs : undefined;
   const { firstRegionId, firstPeerId } = start;
-  const own = gcLifeTimeUs === undefined ? common : { ...common, pd: { ...common.pd, gcLifeTimeUs } };
-  const placed = start.rules === null ? own : withPlacement(own, builder.scenario.cluster, start.rules);
+  const baseConfig = gcLifeTimeUs === undefined ? common : { ...common, pd: { ...common.pd, gcLifeTimeUs } };
+  const configWithRules =
+    start.rules === null ? baseConfig : withPlacement(baseConfig, builder.scenario.cluster, start.rules);
   const withReaders =
     cluster === 'upstream' && hasReadWorkloads(builder.scenario)
-      ? { ...placed, readers: common.reads }
-      : placed;
+      ? { ...configWithRules, readers: common.reads }
+      : configWithRules;
   // Reserve the downstream cluster's Region ids. Each new PD leader skips a block of ids, so a dozen failovers would reach them.
   const from = firstRecoveryRegion(builder.scenario);
   const config: PdOptions['config'] =

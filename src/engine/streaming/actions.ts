@@ -57,9 +57,9 @@ function inClusters(
   orderFor: (cluster: StreamingCluster) => Order,
 ): Order[] {
   const all = streamingClustersOf(scenario, world);
-  const named = all.filter(({ spec }) => stream === undefined || spec.id === stream);
-  return named.length > 0
-    ? named.map(orderFor)
+  const matchingClusters = all.filter(({ spec }) => stream === undefined || spec.id === stream);
+  return matchingClusters.length > 0
+    ? matchingClusters.map(orderFor)
     : [fail(['no.stream', stream ?? '', all.map(({ spec }) => spec.id).join(', ')])];
 }
 

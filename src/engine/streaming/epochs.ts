@@ -21,13 +21,15 @@ export function displayedEpochsOf(view: StoredView, cluster: StreamingCluster): 
     ...(frontend.answer?.read ?? []).flatMap(([read, epoch]) => (read === name ? epoch : [])),
   ];
   const pinned = [view, ...peers].flatMap(pinnedBy).filter((epoch) => epoch > 0);
-  const known = peers.flatMap((each) =>
+  const knownEpochs = peers.flatMap((each) =>
     [...each.history, ...meta.job(each).pending].map(({ epoch }) => epoch),
   );
-  const all = [...new Set([...known, ...pinned])].filter((epoch) => epoch > 0).sort((a, b) => a - b);
-  const shown = [...new Set([...pinned, ...all.toReversed()])].slice(0, CELLS_MAX).sort((a, b) => a - b);
-  return shown.map((epoch, i) => {
-    const before = shown[i - 1] ?? epoch;
+  const all = [...new Set([...knownEpochs, ...pinned])].filter((epoch) => epoch > 0).sort((a, b) => a - b);
+  const shownEpochs = [...new Set([...pinned, ...all.toReversed()])]
+    .slice(0, CELLS_MAX)
+    .sort((a, b) => a - b);
+  return shownEpochs.map((epoch, i) => {
+    const before = shownEpochs[i - 1] ?? epoch;
     // Also mark omitted epochs if two listed epochs are far apart in time, since no view keeps every old epoch.
     const isFar = (epoch - before) * US_PER_MS > 1.5 * params.barrierIntervalUs * params.checkpointFrequency;
     return {

@@ -31,8 +31,8 @@ export function whyViewIsLate(view: StoredView, cluster: StreamingCluster): Chai
     pending: [oldest],
   } = meta.job(view);
   if (view.lost.length > 0) return [progressOf(view, meta.version)];
-  const away = firstAway([metaProcessOf(spec.id), frontendProcessOf(spec.id)], cluster);
-  if (away.length > 0) return away;
+  const absenceChain = firstAway([metaProcessOf(spec.id), frontendProcessOf(spec.id)], cluster);
+  if (absenceChain.length > 0) return absenceChain;
   if (restart !== null)
     return [
       ['late.restart', restart.cause, restart.culprit, world.now - restart.atUs],
@@ -64,12 +64,12 @@ function firstAway(processes: readonly ProcessId[], { world }: StreamingCluster)
 
 function ofOpening(view: StoredView, cluster: StreamingCluster): Chain {
   const views = groupsToRestart([view.name], cluster.meta.version).flat();
-  const away = firstAway(
+  const absenceChain = firstAway(
     [...views.map((each) => cluster.processOf(each)), storageProcessOf(cluster.spec.id)],
     cluster,
   );
   const loading = views.find((each) => cluster.actorOf(each)?.state.storage.isBusy === true);
-  return away.length > 0 || loading === undefined ? away : ofStorage(loading, cluster);
+  return absenceChain.length > 0 || loading === undefined ? absenceChain : ofStorage(loading, cluster);
 }
 
 function ofStorage(view: StoredView, cluster: StreamingCluster): Chain {
@@ -122,8 +122,8 @@ function holderAmong<T extends { readonly view: StoredView; readonly share: InFl
 function ofActor(view: StoredView, cluster: StreamingCluster): Chain {
   const process = cluster.processOf(view);
   const storage = storageProcessOf(cluster.spec.id);
-  const away = firstAway([process], cluster);
-  if (away.length > 0) return away;
+  const absenceChain = firstAway([process], cluster);
+  if (absenceChain.length > 0) return absenceChain;
   const actor = cluster.actorOf(view);
   const receiver = cluster.meta.version.views.find(
     ({ name, id }) => name === actor?.blockedBy?.view && id > view.id,

@@ -28,14 +28,18 @@ export function replayableFailure(
 ): { readonly scenario: ScenarioDoc; readonly linkFingerprint: LinkFingerprint; readonly events: number } {
   const refused = refusedCommandIndexes(played);
   if (refused.length === 0) return { scenario, linkFingerprint: played.linkFingerprint(at), events: 0 };
-  const kept = { ...scenario, commands: scenario.commands.filter((_, i) => !refused.includes(i)) };
+  const withoutRefused = { ...scenario, commands: scenario.commands.filter((_, i) => !refused.includes(i)) };
   // Replay without the refused commands to get the new fingerprint, since each refusal had left a trace record.
-  const built = createEngine(kept, { history: false });
-  if (!built.ok) throw new AssertionError(built.error);
+  const engineResult = createEngine(withoutRefused, { history: false });
+  if (!engineResult.ok) throw new AssertionError(engineResult.error);
   try {
-    built.value.advance(at);
+    engineResult.value.advance(at);
   } catch {
     // The failure may be an error in a server or a check, which the fingerprint stops short of.
   }
-  return { scenario: kept, linkFingerprint: built.value.linkFingerprint(at), events: built.value.events };
+  return {
+    scenario: withoutRefused,
+    linkFingerprint: engineResult.value.linkFingerprint(at),
+    events: engineResult.value.events,
+  };
 }

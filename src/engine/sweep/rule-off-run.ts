@@ -25,27 +25,30 @@ export function playUntilViolation(
   scenario: ScenarioDoc,
   wanted: readonly string[] = [],
 ): Result<RuleOffRunResult> {
-  const built = createEngine(scenario, { history: false });
-  if (!built.ok) return built;
-  const engine = built.value;
-  const found = new Set<string>();
-  const look = () => {
-    for (const { check } of engine.violations) found.add(check);
+  const engineResult = createEngine(scenario, { history: false });
+  if (!engineResult.ok) return engineResult;
+  const engine = engineResult.value;
+  const violatedChecks = new Set<string>();
+  const collectViolations = () => {
+    for (const { check } of engine.violations) violatedChecks.add(check);
   };
   try {
-    for (let at = 0; at < scenario.untilUs && !engine.ended && !wanted.some((check) => found.has(check));) {
+    for (
+      let at = 0;
+      at < scenario.untilUs && !engine.ended && !wanted.some((check) => violatedChecks.has(check));
+    ) {
       at = Math.min(scenario.untilUs, at + LOOK_EVERY_US);
       engine.advance(at);
-      look();
+      collectViolations();
     }
   } catch {
-    look();
-    return ok({ violated: [...found, BROKEN], problem: null });
+    collectViolations();
+    return ok({ violated: [...violatedChecks, BROKEN], problem: null });
   }
   const { outcome } = engine.report();
   const sentences =
     outcome.result === 'degraded'
       ? describeOutcome(outcome).map((each) => formatStatement(each, english))
       : null;
-  return ok({ violated: [...found], problem: sentences?.join(' ') ?? null });
+  return ok({ violated: [...violatedChecks], problem: sentences?.join(' ') ?? null });
 }

@@ -99,9 +99,9 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Seed
   const scenario = nemesis?.scenario ?? given;
   const mix = options.mix === true ? new RandomActionMix(scenario) : null;
   const judged = scenarioToJudge(scenario, mix, nemesis);
-  const built = createEngine(judged, { history: false, checks: withRecoveryChecks(options.checks) });
-  if (!built.ok) return built;
-  const engine = built.value;
+  const engineResult = createEngine(judged, { history: false, checks: withRecoveryChecks(options.checks) });
+  if (!engineResult.ok) return engineResult;
+  const engine = engineResult.value;
   const paths = new RareEventCounter(given, options.nemesis);
   const marks = trackFirstCoverageHits(engine, (reached) => nemesis?.onMark(reached));
   engine.onRecord = (record) => {
@@ -250,9 +250,9 @@ function catchingBugs(
   } catch (error) {
     const failure = { id: 'assertion', words: describeBug(error), at: engine.at };
     const replay = () => {
-      const again = scenarioToReplay(scenario, judged, engine, failure, false);
-      const built = createEngine(again, { history: false });
-      if (built.ok) built.value.advance(again.untilUs);
+      const replayScenario = scenarioToReplay(scenario, judged, engine, failure, false);
+      const engineResult = createEngine(replayScenario, { history: false });
+      if (engineResult.ok) engineResult.value.advance(replayScenario.untilUs);
     };
     if (error instanceof AssertionError || throwsAgain(error, replay)) return failure;
     throw error;

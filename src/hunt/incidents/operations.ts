@@ -127,23 +127,23 @@ function ofTransactions(place: FaultInjectionTarget): Operation[] {
   const { scenario, rng } = place;
   const bank = firstBankWorkload(scenario);
   if (bank === undefined) return [];
-  const own = rng.fork('transactions');
-  const offset = own.below(bank.accounts);
+  const txnRng = rng.fork('transactions');
+  const offset = txnRng.below(bank.accounts);
   const account = (bank.firstAccount ?? 0) + offset;
-  const [holder, waiter] = ['a', 'b'].map((name) => `${name}-${own.below(1_000_000)}`) as [string, string];
-  const rows = own.between(1, Math.min(40, bank.accounts - offset));
-  const holds: Operation = [
+  const [holder, waiter] = ['a', 'b'].map((name) => `${name}-${txnRng.below(1_000_000)}`) as [string, string];
+  const rows = txnRng.between(1, Math.min(40, bank.accounts - offset));
+  const holderActions: Operation = [
     { do: 'txnBegin', txn: holder },
-    { do: 'txnUpdate', txn: holder, account, rows, rowBytes: pick([0, 9_000], own) },
+    { do: 'txnUpdate', txn: holder, account, rows, rowBytes: pick([0, 9_000], txnRng) },
   ];
   const contests: Operation = [
     { do: 'txnBegin', txn: waiter },
     { do: 'txnUpdate', txn: waiter, account },
     { do: 'txnCommit', txn: waiter },
-    { do: pick(['txnCommit', 'txnCommit', 'txnRollback'], own), txn: holder },
+    { do: pick(['txnCommit', 'txnCommit', 'txnRollback'], txnRng), txn: holder },
   ];
-  return [[], pick(regionOperations({ ...place, rng: own }), own)].map((change) => [
-    ...holds,
+  return [[], pick(regionOperations({ ...place, rng: txnRng }), txnRng)].map((change) => [
+    ...holderActions,
     ...change,
     ...contests,
   ]);

@@ -41,26 +41,27 @@ export function fitRegion<R extends Replica>(
   )
     return { fits: [fitOf(only, replicas)], orphans: [] };
   // Memoise the best assignment for the remaining placement rules, because many choices leave them the same replicas.
-  const known = new Map<number, RegionFit<R>>();
+  const fitCache = new Map<number, RegionFit<R>>();
   const fitFrom = (index: number, free: readonly R[]): RegionFit<R> => {
     const rule = rules[index];
     if (rule === undefined) return { fits: [], orphans: free };
     const key = free.reduce((bits, each) => bits | (1 << replicas.indexOf(each)), 0) * rules.length + index;
-    let best = known.get(key);
+    let best = fitCache.get(key);
     if (best !== undefined) return best;
     const candidates = free.filter((each) => meetsConstraints(each, rule.constraints));
-    for (const chosen of subsets(candidates, Math.min(rule.count, candidates.length))) {
-      const own = fitOf(rule, chosen);
-      if (best !== undefined && compareFits([own], best.fits) < 0) continue;
-      const rest = fitFrom(
+    for (const subset of subsets(candidates, Math.min(rule.count, candidates.length))) {
+      const ruleFit = fitOf(rule, subset);
+      if (best !== undefined && compareFits([ruleFit], best.fits) < 0) continue;
+      const remainingFit = fitFrom(
         index + 1,
-        free.filter((each) => !chosen.includes(each)),
+        free.filter((each) => !subset.includes(each)),
       );
-      const fits = [own, ...rest.fits];
-      if (best === undefined || compareFits(fits, best.fits) > 0) best = { fits, orphans: rest.orphans };
+      const fits = [ruleFit, ...remainingFit.fits];
+      if (best === undefined || compareFits(fits, best.fits) > 0)
+        best = { fits, orphans: remainingFit.orphans };
     }
     best ??= { fits: [], orphans: free };
-    known.set(key, best);
+    fitCache.set(key, best);
     return best;
   };
   return fitFrom(0, replicas);
@@ -85,13 +86,13 @@ export function ruleFitOf<R extends Replica>({ fits }: RegionFit<R>, replica: R)
  * store, or the leadership to another replica.
  */
 export function mayReplaceReplica<R extends Replica>(fit: RegionFit<R>, from: R, to: Labelled): boolean {
-  const own = ruleFitOf(fit, from);
-  if (own === undefined) return false;
-  const { role, constraints, locationLabels } = own.rule;
+  const ruleFit = ruleFitOf(fit, from);
+  if (ruleFit === undefined) return false;
+  const { role, constraints, locationLabels } = ruleFit.rule;
   if (fit.fits.some(({ rule, replicas }) => rule.role === role && replicas.some((each) => each === to)))
     return true;
-  const after = own.replicas.map((each) => (each === from ? to : each));
-  return meetsConstraints(to, constraints) && isolationScore(after, locationLabels) >= own.isolation;
+  const after = ruleFit.replicas.map((each) => (each === from ? to : each));
+  return meetsConstraints(to, constraints) && isolationScore(after, locationLabels) >= ruleFit.isolation;
 }
 
 function fitOf<R extends Replica>(rule: PlacementRule, replicas: readonly R[]): RuleFit<R> {

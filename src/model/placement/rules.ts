@@ -78,14 +78,15 @@ export function leaderZoneRules(
   usual: PlacementRule,
   stores: readonly Labelled[],
 ): readonly PlacementRule[] {
-  const room = new Map([[zone, 0]]);
+  const capacityByZone = new Map([[zone, 0]]);
   for (const store of stores.filter((each) => meetsConstraints(each))) {
     const name = labelOf(store, 'zone');
-    room.set(name, usual.isolationLevel === 'zone' ? 1 : (room.get(name) ?? 0) + 1);
+    capacityByZone.set(name, usual.isolationLevel === 'zone' ? 1 : (capacityByZone.get(name) ?? 0) + 1);
   }
   let inside = 0;
-  for (let round = 0, left = usual.count; round < usual.count; round++)
-    for (const [name, size] of room) if (size > round && left-- > 0 && name === zone) inside++;
+  for (let round = 0, replicasLeft = usual.count; round < usual.count; round++)
+    for (const [name, size] of capacityByZone)
+      if (size > round && replicasLeft-- > 0 && name === zone) inside++;
   if (inside === 0) return [usual];
   const where = (op: 'in' | 'notIn') => [{ key: 'zone', op, values: [zone] }];
   const rules: PlacementRule[] = [
@@ -118,12 +119,12 @@ export function buildRuleList(
     const { startKey = '', endKey = '' } = rule;
     const group = ruleGroupOf(rule);
     const overridesGroups = byId.get(group)?.override === true;
-    const stays = (earlier: PlacementRule): boolean =>
+    const isKept = (earlier: PlacementRule): boolean =>
       ruleGroupOf(earlier) === group ? rule.override !== true : !overridesGroups;
     for (let index = indexOf(list, startKey); ; index++) {
       const range = list[index];
       if (range === undefined || (endKey !== '' && range.startKey >= endKey)) break;
-      range.rules = [...range.rules.filter(stays), rule];
+      range.rules = [...range.rules.filter(isKept), rule];
     }
   }
   return list;

@@ -97,8 +97,8 @@ class History {
     this.options = options;
     this.rng = Rng.fromSeed(seed).fork('raft fuzz');
     const { rng } = this;
-    const drawn = PROFILES[rng.below(PROFILES.length)] as Profile;
-    this.profile = options.profile === 'random' ? drawn : options.profile;
+    const randomProfile = PROFILES[rng.below(PROFILES.length)] as Profile;
+    this.profile = options.profile === 'random' ? randomProfile : options.profile;
     this.weightedActions = weightedActions(WEIGHTS[this.profile]);
     const voters = drawBiased(rng, 3, 5, 4);
     const total = voters + sparePeers(this.profile, voters);
@@ -334,9 +334,9 @@ class History {
   }
 }
 
-/** Returns `usual` in half of the draws, and each of the other two values in a quarter. */
-function drawBiased<const T>(rng: Rng, usual: T, second: T, third: T): T {
-  if (rng.chance(1, 2)) return usual;
+/** Returns `likeliest` in half of the draws, and each of the other two values in a quarter. */
+function drawBiased<const T>(rng: Rng, likeliest: T, second: T, third: T): T {
+  if (rng.chance(1, 2)) return likeliest;
   return rng.chance(1, 2) ? second : third;
 }
 

@@ -20,22 +20,26 @@ export function reportLostSnapshots(leader: FuzzPeer): void {
  */
 export function removesMajority(leader: FuzzPeer, changes: readonly ConfChangeSingle[]): boolean {
   const { incoming } = leader.raw.config;
-  const staying = new Set(incoming);
+  const remainingVoters = new Set(incoming);
   for (const { type, nodeId } of changes) {
-    if (type === 'add-node' && incoming.includes(nodeId)) staying.add(nodeId);
-    else if (type !== 'update-node') staying.delete(nodeId);
+    if (type === 'add-node' && incoming.includes(nodeId)) remainingVoters.add(nodeId);
+    else if (type !== 'update-node') remainingVoters.delete(nodeId);
   }
-  return staying.size * 2 <= incoming.length;
+  return remainingVoters.size * 2 <= incoming.length;
 }
 
 /** True if the changes might leave no voter. The proposer must avoid such a change, because applying it is a bug. */
 export function wouldEmpty(peer: FuzzPeer, changes: readonly ConfChangeSingle[]): boolean {
   const { incoming, outgoing } = peer.raw.config;
   if (peer.raw.role !== 'leader') return true;
-  const gone = new Set(changes.filter((c) => c.type !== 'add-node').map((c) => c.nodeId));
-  const stays = incoming.filter((id) => !gone.has(id));
-  if (stays.length === 0) return true;
+  const removedIds = new Set(changes.filter((c) => c.type !== 'add-node').map((c) => c.nodeId));
+  const remainingVoters = incoming.filter((id) => !removedIds.has(id));
+  if (remainingVoters.length === 0) return true;
   // A simple change may add or remove only one voter.
-  const joined = changes.filter((c) => c.type === 'add-node' && !incoming.includes(c.nodeId)).length;
-  return changes.length === 1 && outgoing.length === 0 && joined + (incoming.length - stays.length) > 1;
+  const addedCount = changes.filter((c) => c.type === 'add-node' && !incoming.includes(c.nodeId)).length;
+  return (
+    changes.length === 1 &&
+    outgoing.length === 0 &&
+    addedCount + (incoming.length - remainingVoters.length) > 1
+  );
 }

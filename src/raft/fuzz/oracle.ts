@@ -68,7 +68,7 @@ interface Search {
 export class Oracle {
   private readonly leaders = new Map<number, PeerId>();
   private readonly votes = new Map<string, PeerId>();
-  private readonly seen = new Map<PeerId, PeerRecord>();
+  private readonly peerRecords = new Map<PeerId, PeerRecord>();
   /** The entry at each committed index, as first seen on any peer. */
   private readonly committedLog: (Entry | undefined)[] = [];
   private readonly digests = new Map<number, number>();
@@ -89,25 +89,25 @@ export class Oracle {
 
   /** Resets the record of a peer that starts or restarts, since a restart can lose state that was not durable. */
   onRestart(raw: RawNode): void {
-    this.seen.set(raw.id, { term: raw.term, committed: raw.committed, ledTerm: 0, ledLast: 0 });
+    this.peerRecords.set(raw.id, { term: raw.term, committed: raw.committed, ledTerm: 0, ledLast: 0 });
   }
 
   /** Checks a peer's state. Call this after every change to `raw`. */
   observe(raw: RawNode): void {
-    const seen = this.seen.get(raw.id) as PeerRecord;
-    if (raw.term < seen.term)
+    const peerRecord = this.peerRecords.get(raw.id) as PeerRecord;
+    if (raw.term < peerRecord.term)
       throw new PropertyViolation('commit-monotone', `${raw.id} went back to term ${raw.term}`);
-    seen.term = raw.term;
-    if (raw.committed < seen.committed) {
+    peerRecord.term = raw.term;
+    if (raw.committed < peerRecord.committed) {
       throw new PropertyViolation(
         'commit-monotone',
-        `${raw.id} took back commit ${seen.committed} to ${raw.committed}`,
+        `${raw.id} took back commit ${peerRecord.committed} to ${raw.committed}`,
       );
     }
     if (raw.applied > raw.committed)
       throw new PropertyViolation('commit-monotone', `${raw.id} applied beyond its commit`);
-    if (raw.committed > seen.committed) this.observeCommit(raw, seen);
-    if (raw.role === 'leader') this.observeLeader(raw, seen);
+    if (raw.committed > peerRecord.committed) this.observeCommit(raw, peerRecord);
+    if (raw.role === 'leader') this.observeLeader(raw, peerRecord);
     const leader = this.leaders.get(raw.term);
     if (leader !== undefined && raw.lead !== NONE && raw.lead !== leader) {
       throw new PropertyViolation(
@@ -179,15 +179,15 @@ export class Oracle {
 
   /** Checks Log Matching across all peers: entries with the same index and term are identical, and so are their predecessors. */
   checkLogMatching(peers: readonly RawNode[]): void {
-    const known = new Map<number, { entry: Entry; previous: number; id: PeerId }>();
+    const seenEntries = new Map<number, { entry: Entry; previous: number; id: PeerId }>();
     for (const raw of peers) {
       for (let index = raw.firstIndex; index <= raw.lastIndex; index++) {
         const entry = raw.entryAt(index);
         if (entry === null) continue;
         const key = index * 0x100000 + entry.term;
         const previous = raw.termAt(index - 1);
-        const other = known.get(key);
-        if (other === undefined) known.set(key, { entry, previous, id: raw.id });
+        const other = seenEntries.get(key);
+        if (other === undefined) seenEntries.set(key, { entry, previous, id: raw.id });
         else if (
           other.entry !== entry ||
           (previous >= 0 && other.previous >= 0 && other.previous !== previous)

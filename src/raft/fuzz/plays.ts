@@ -203,8 +203,8 @@ export function playJointCut(stage: FuzzCluster, votesCarryCommit: boolean): boo
   for (let i = 0; i < 400 && leader.raw.config.outgoing.length === 0; i++) stage.randomSteps(1);
   if (leader.raw.role !== 'leader') return true;
   // The leader's side has all new voters, and sometimes one of the old voters.
-  const kept = rng.chance(1, 4) ? old[rng.below(old.length)] : leader.id;
-  const side = (id: number) => (id !== leader.id && id !== kept && old.includes(id) ? 1 : 0);
+  const keptVoterId = rng.chance(1, 4) ? old[rng.below(old.length)] : leader.id;
+  const side = (id: number) => (id !== leader.id && id !== keptVoterId && old.includes(id) ? 1 : 0);
   stage.split((peer) => side(peer.id));
   for (let round = 0; round < 8; round++) {
     if (leader.raw.role !== 'leader') break;
@@ -214,10 +214,10 @@ export function playJointCut(stage: FuzzCluster, votesCarryCommit: boolean): boo
     else stage.randomSteps(20);
     if (round % 3 === 2) stage.tick(leader);
   }
-  const away = stage.peers.filter((peer) => side(peer.id) === 1);
-  const rival = away[rng.below(Math.max(1, away.length))];
+  const otherSidePeers = stage.peers.filter((peer) => side(peer.id) === 1);
+  const rival = otherSidePeers[rng.below(Math.max(1, otherSidePeers.length))];
   if (rival === undefined) return true;
-  campaignAmong(stage, rival, away);
+  campaignAmong(stage, rival, otherSidePeers);
   stage.heal();
   return true;
 }

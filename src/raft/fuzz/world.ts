@@ -44,7 +44,7 @@ export class FuzzPeer {
   private readonly settings: FuzzSettings;
   private readonly rng: Rng;
   private readonly oracle: Oracle;
-  private starts = 0;
+  private startCount = 0;
   /** The zones of peers 1, 2, 3 …, as this peer knows them. */
   private zones: readonly number[] = [];
   raw: RawNode;
@@ -67,7 +67,7 @@ export class FuzzPeer {
     const raw = startNode({
       ...this.settings,
       id: this.id,
-      rng: this.rng.fork(`life ${this.starts++}`),
+      rng: this.rng.fork(`life ${this.startCount++}`),
       storage: this.storage,
       applied: this.machine.applied,
       // The state machine is durable and applies only committed entries, so the commit index must be at least its applied index.
@@ -147,8 +147,8 @@ export class FuzzPeer {
       return true;
     }
     const { to, low, high, maxBytes } = fetch;
-    const there = low >= this.storage.firstIndex() && high <= this.storage.lastIndex() + 1;
-    this.raw.entriesFetched(to, there ? this.storage.slice(low, high, maxBytes) : null);
+    const isInStorage = low >= this.storage.firstIndex() && high <= this.storage.lastIndex() + 1;
+    this.raw.entriesFetched(to, isInStorage ? this.storage.slice(low, high, maxBytes) : null);
     return true;
   }
 

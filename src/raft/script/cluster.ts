@@ -139,10 +139,10 @@ export class Cluster {
 
   /** Removes and returns the messages for `to`. Messages between a node and itself or its threads cannot be dropped. */
   private take(to: PeerId, type: MessageType | null, drop: boolean): Message[] {
-    const wanted = (m: Message): boolean =>
+    const isWanted = (m: Message): boolean =>
       m.to === to && !(drop && isLocalMessage(m)) && (type === null || m.type === type);
-    const taken = this.messages.filter(wanted);
-    if (taken.length > 0) this.messages = this.messages.filter((m) => !wanted(m));
+    const taken = this.messages.filter(isWanted);
+    if (taken.length > 0) this.messages = this.messages.filter((m) => !isWanted(m));
     return taken;
   }
 

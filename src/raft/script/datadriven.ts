@@ -83,9 +83,13 @@ export function withOutputs(text: string, outputs: readonly (readonly [Directive
   const lines = text.split(/\r?\n/);
   for (const [{ expectedLines }, output] of outputs.toReversed()) {
     const [from, to] = expectedLines;
-    const fresh = output.split('\n').slice(0, -1);
-    const hasBlank = fresh.some((line) => line.trim() === '');
-    lines.splice(from, to - from, ...(hasBlank ? [SEPARATOR, ...fresh, SEPARATOR, SEPARATOR] : fresh));
+    const outputLines = output.split('\n').slice(0, -1);
+    const hasBlank = outputLines.some((line) => line.trim() === '');
+    lines.splice(
+      from,
+      to - from,
+      ...(hasBlank ? [SEPARATOR, ...outputLines, SEPARATOR, SEPARATOR] : outputLines),
+    );
   }
   return lines.join(text.includes('\r\n') ? '\r\n' : '\n');
 }

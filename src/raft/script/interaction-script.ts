@@ -153,8 +153,8 @@ function proposeConfChange(cluster: Cluster, directive: Directive): void {
   if (!changes.ok) throw new ScriptError(changes.error);
   const { raw } = cluster.node(firstId(directive));
   if (booleanOf(valueOf(directive, 'v1') ?? 'false')) {
-    const [change, ...more] = changes.value;
-    if (change === undefined || more.length > 0 || transition !== 'auto') {
+    const [change, ...otherChanges] = changes.value;
+    if (change === undefined || otherChanges.length > 0 || transition !== 'auto') {
       throw new ScriptError('v1 conf change can only have one operation and no transition');
     }
     check(raw.proposeConfChange({ ...change, v: 1, context: null }));

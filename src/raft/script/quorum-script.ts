@@ -12,9 +12,9 @@ const VOTE_NAMES = { won: 'VoteWon', lost: 'VoteLost', pending: 'VotePending' } 
 /** Runs one quorum command and returns its output. The commands share no state. */
 export function runQuorum(directive: Directive): string {
   const cfg = idsOf(directive, 'cfg');
-  const given = valuesOf(directive, 'cfgj');
-  const joint = given.length > 0;
-  const cfgj = given[0] === 'zero' ? [] : idsOf(directive, 'cfgj');
+  const jointIds = valuesOf(directive, 'cfgj');
+  const joint = jointIds.length > 0;
+  const cfgj = jointIds[0] === 'zero' ? [] : idsOf(directive, 'cfgj');
   const members = [...new Set([...cfg, ...cfgj])];
   const incoming = sortedIds(cfg);
   const outgoing = sortedIds(cfgj);
@@ -65,8 +65,10 @@ function chart(ids: readonly PeerId[], acks: ReadonlyMap<PeerId, Acked>): string
   let text = `${' '.repeat(n)}    idx\n`;
   ids.forEach((id, i) => {
     const index = indexes[i] as number;
-    const behind = indexes.filter((other) => other < index).length;
-    const bar = acks.has(id) ? `${'x'.repeat(behind)}>${' '.repeat(n - behind)}` : `?${' '.repeat(n)}`;
+    const laggingCount = indexes.filter((other) => other < index).length;
+    const bar = acks.has(id)
+      ? `${'x'.repeat(laggingCount)}>${' '.repeat(n - laggingCount)}`
+      : `?${' '.repeat(n)}`;
     text += `${bar} ${String(index).padStart(5)}    (id=${id})\n`;
   });
   return text;

@@ -76,11 +76,18 @@ function runnerFor(directives: readonly Directive[]): (directive: Directive) => 
 export function formatDifference(difference: Difference): string {
   const expected = splitLines(difference.expected);
   const actual = splitLines(difference.actual);
-  let same = 0;
-  while (same < expected.length && same < actual.length && expected[same] === actual[same]) same++;
-  const lines = [`${difference.place}: ${difference.command}: output differs from line ${same + 1} on`];
-  for (const line of expected.slice(same)) lines.push(`- ${line}`);
-  for (const line of actual.slice(same)) lines.push(`+ ${line}`);
+  let commonLength = 0;
+  while (
+    commonLength < expected.length &&
+    commonLength < actual.length &&
+    expected[commonLength] === actual[commonLength]
+  )
+    commonLength++;
+  const lines = [
+    `${difference.place}: ${difference.command}: output differs from line ${commonLength + 1} on`,
+  ];
+  for (const line of expected.slice(commonLength)) lines.push(`- ${line}`);
+  for (const line of actual.slice(commonLength)) lines.push(`+ ${line}`);
   return lines.join('\n');
 }
 

@@ -108,9 +108,13 @@ function validateRun(scenario: ScenarioDoc): string | null {
     if (!extra.includes(rule))
       return `${expectedError(['rules', 'on', i], 'the id of a rule that is off by default', rule)}${didYouMean(rule, extra)}`;
   }
-  const twice = firstDuplicate(scenario.workload.map((entry) => entry.id));
-  if (twice >= 0)
-    return expectedError(['workload', twice, 'id'], 'an id of its own', scenario.workload[twice]?.id);
+  const duplicateWorkload = firstDuplicate(scenario.workload.map((entry) => entry.id));
+  if (duplicateWorkload >= 0)
+    return expectedError(
+      ['workload', duplicateWorkload, 'id'],
+      'an id of its own',
+      scenario.workload[duplicateWorkload]?.id,
+    );
   let keys = 0;
   for (const [i, entry] of scenario.workload.entries()) {
     keys += workloadKeyCount(entry);
@@ -123,8 +127,13 @@ function validateRun(scenario: ScenarioDoc): string | null {
     const problem = workloadProblem(entry, scenario);
     if (problem !== null) return expectedError(['workload', i, problem.field], problem.expected, problem.got);
   }
-  const again = firstDuplicate(scenario.beats.map((beat) => beat.id));
-  if (again >= 0) return expectedError(['beats', again, 'id'], 'an id of its own', scenario.beats[again]?.id);
+  const duplicateBeat = firstDuplicate(scenario.beats.map((beat) => beat.id));
+  if (duplicateBeat >= 0)
+    return expectedError(
+      ['beats', duplicateBeat, 'id'],
+      'an id of its own',
+      scenario.beats[duplicateBeat]?.id,
+    );
   for (const [i, beat] of scenario.beats.entries()) {
     const action = beat.tryNext === undefined ? null : parseAction(beat.tryNext);
     if (action !== null && !action.ok) return `${pathText(['beats', i, 'tryNext'])}: ${action.error}`;

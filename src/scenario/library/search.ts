@@ -91,12 +91,15 @@ export function actionNamedBy(query: string): ActionSpec | undefined {
 
 function tiersOf(listing: StoryListing, story: ScenarioDoc, translation: Translation): Entry['tiers'] {
   const { id, group } = listing;
-  const text = (words: string, by: string | null = null): Text => ({
+  const text = (words: string, matchLabel: string | null = null): Text => ({
     ...toSearchableText(words),
-    by,
+    by: matchLabel,
     isName: false,
   });
-  const name = (words: string, by: string | null = words): Text => ({ ...text(words, by), isName: true });
+  const name = (words: string, matchLabel: string | null = words): Text => ({
+    ...text(words, matchLabel),
+    isName: true,
+  });
   const describe = (words: string) =>
     [...new Set([words, translation.story(id, words)])].map((each) => text(each));
   const withNames = (keywords: readonly string[]) =>
@@ -138,17 +141,17 @@ function matchOf(entry: Entry, words: readonly string[]): Match | null {
   if (words.length === 0) return { entry, rank: 0, by: null };
   const { tiers } = entry;
   const phrase = words.join('');
-  const named = tiers.flat().find(({ isName, letters }) => isName && letters === phrase);
-  if (named !== undefined) return { entry, rank: -1, by: named.by };
-  const fits = [
+  const exactMatch = tiers.flat().find(({ isName, letters }) => isName && letters === phrase);
+  if (exactMatch !== undefined) return { entry, rank: -1, by: exactMatch.by };
+  const matchers = [
     (text: Text) => hasWholeWord(text, phrase),
     (text: Text) => hasWordPrefix(text, phrase),
     (text: Text) => words.every((word) => hasWordPrefix(text, word)),
   ];
   for (const [tier, texts] of tiers.entries())
-    for (const [step, fit] of fits.entries()) {
+    for (const [step, fit] of matchers.entries()) {
       const text = texts.find(fit);
-      if (text !== undefined) return { entry, rank: tier + step / fits.length, by: text.by };
+      if (text !== undefined) return { entry, rank: tier + step / matchers.length, by: text.by };
     }
   // If the query's words are spread over several of the story's texts, or match only in another form, the story ranks below every match
   // within one text.

@@ -26,9 +26,9 @@ export const STORY_CONFIG = withV1Settings(FAST_TIMERS_CONFIG);
 export const STORY_PRODUCTION_CONFIG = withV1Settings(DEFAULT_CONFIG);
 
 function withV1Settings(config: SystemConfig): SystemConfig {
-  const groups = Object.entries(V1_CONFIG).map(([name, former]) => [
+  const groups = Object.entries(V1_CONFIG).map(([name, v1Settings]) => [
     name,
-    { ...config[name as keyof typeof V1_CONFIG], ...former },
+    { ...config[name as keyof typeof V1_CONFIG], ...v1Settings },
   ]);
   return { ...config, ...Object.fromEntries(groups) };
 }

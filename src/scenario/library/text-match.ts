@@ -73,10 +73,10 @@ export function hasSimilarWord(text: Searchable, word: string): boolean {
 }
 
 function startsOf({ letters, edges }: Searchable, word: string): readonly number[] {
-  const starts: number[] = [];
+  const startIndexes: number[] = [];
   for (let index = letters.indexOf(word); index >= 0; index = letters.indexOf(word, index + 1))
-    if (edges.has(index)) starts.push(index);
-  return starts;
+    if (edges.has(index)) startIndexes.push(index);
+  return startIndexes;
 }
 
 function isInOneWord({ edges }: Searchable, start: number, length: number): boolean {

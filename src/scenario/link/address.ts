@@ -98,8 +98,8 @@ async function readLink(route: Route): Promise<Result<Link>> {
   if (route.kind === 'run') {
     const link = await decodeRoute(route);
     if (!link.ok) return link;
-    const { doc, view, unmodified: _, ...about } = link.value;
-    return ok({ ...about, address: runAddress(doc, view, about.origin.linkFingerprint) });
+    const { doc, view, unmodified: _, ...linkDetails } = link.value;
+    return ok({ ...linkDetails, address: runAddress(doc, view, linkDetails.origin.linkFingerprint) });
   }
   const address = await readScreen(route);
   if (!address.ok) return address;
@@ -119,8 +119,8 @@ async function readScreen({ kind, path, params }: Route): Promise<Result<PageAdd
   if (kind === 'design') return readStep(path, params);
   if (path !== '') return fail(`link: expected nothing after #/${kind}/`);
   if (kind === 'explain') {
-    const shown = readLessonParams(params);
-    return shown.ok ? ok({ kind, viewpoint: shown.value.viewpoint }) : shown;
+    const lessonParams = readLessonParams(params);
+    return lessonParams.ok ? ok({ kind, viewpoint: lessonParams.value.viewpoint }) : lessonParams;
   }
   if (kind !== 'layouts') return ok({ kind: kind === 'new' ? kind : 'home' });
   const request = await readLayouts(params);
@@ -153,14 +153,14 @@ function readStep(path: string, params: Route['params']): Result<PageAddress> {
   if (design === undefined)
     return fail(`link: expected one of ${LEARNING_PATH_IDS.join(', ')} after #/design/`);
   const step = rest.length === 0 ? 1 : Number(rest.join('/'));
-  const shown = readLessonParams(params);
-  if (!shown.ok) return shown;
+  const lessonParams = readLessonParams(params);
+  if (!lessonParams.ok) return lessonParams;
   return withStory(
     {
       kind: 'path',
       design,
       step,
-      viewpoint: shown.value.viewpoint,
+      viewpoint: lessonParams.value.viewpoint,
       ...(paramOf(params, 'question') !== undefined && { isQuestion: true }),
     },
     `a step from 1 to ${stepsOfLearningPath(design).length} after #/design/${design}/`,

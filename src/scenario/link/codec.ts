@@ -76,7 +76,7 @@ export async function encodeLink(
 ): Promise<Result<string>> {
   // Put the release parameter last. A link that names a release claims to list all commands that its sender added, which a truncated link
   // must not do.
-  const named = release ? [`r=${RELEASE_NAME}`] : [];
+  const releaseParams = release ? [`r=${RELEASE_NAME}`] : [];
   const story = libraryDoc(scenario.id);
   const fp =
     fingerprint === null || fingerprint.steps === 0
@@ -85,13 +85,13 @@ export async function encodeLink(
   if (story !== null && sameScenario({ ...story, seed: scenario.seed }, scenario)) {
     const seed = scenario.seed === story.seed ? [] : [`seed=${scenario.seed}`];
     return ok(
-      `#/${scenario.id}${queryString([...seed, ...viewpointParams(viewpoint), ...(fp === '' ? [] : [`fp=${fp}`]), ...named])}`,
+      `#/${scenario.id}${queryString([...seed, ...viewpointParams(viewpoint), ...(fp === '' ? [] : [`fp=${fp}`]), ...releaseParams])}`,
     );
   }
-  const inside = packsOrigin ? { params: [...clicksParam(viewpoint), ...named].join('&') } : {};
+  const inside = packsOrigin ? { params: [...clicksParam(viewpoint), ...releaseParams].join('&') } : {};
   const outside = packsOrigin
     ? viewpointParams({ ...viewpoint, clicks: [] })
-    : [...viewpointParams(viewpoint), ...named];
+    : [...viewpointParams(viewpoint), ...releaseParams];
   const payload = await encodePayload(scenario, story, { fp, ...inside });
   if (!payload.ok) return payload;
   const link = `#/run/v${DOCUMENT_VERSION}.${payload.value}${queryString(outside)}`;
@@ -135,8 +135,8 @@ export async function decodeRoute({ path, params: outside }: Route): Promise<Res
     ? findStory(path)
     : await decodeRun(path.slice('run/'.length).replaceAll(/ |%20|%E2%80%8B/g, ''));
   if (!run.ok) return run;
-  const given = [...run.value.params, ...outside];
-  const params = readParams(given);
+  const queryParams = [...run.value.params, ...outside];
+  const params = readParams(queryParams);
   if (!params.ok) return params;
   const doc = { ...run.value.scenario, seed: params.value.seed ?? run.value.scenario.seed };
   // Ignore the fingerprint in the link's payload if a parameter overrides the seed.
@@ -151,7 +151,7 @@ export async function decodeRoute({ path, params: outside }: Route): Promise<Res
     ignored,
     ...secretsField([...run.value.dropped, ...dropped]),
   };
-  const release = releaseInParams(given);
+  const release = releaseInParams(queryParams);
   return ok(
     release === undefined ? link : { ...link, view: { clicks: [], ...view }, origin: { ...origin, release } },
   );
@@ -277,7 +277,7 @@ export function readParams(params: readonly QueryParam[]): Result<Params> {
   let seed: number | null = null;
   let at: SimTime | null = null;
   let selection: string | null = null;
-  let rest: Partial<Viewpoint> = {};
+  let otherFields: Partial<Viewpoint> = {};
   let fp = '';
   const ignored: string[] = [];
   for (const [name, value] of params) {
@@ -298,16 +298,16 @@ export function readParams(params: readonly QueryParam[]): Result<Params> {
     } else if (name === 'vs') {
       if (value.length > LIMITS.textChars || !/^[\x20-\x7e]*$/.test(value))
         return fail(`link: vs: expected changes such as --off R-SORT, got ${formatArgument(value)}`);
-      rest = { ...rest, versus: value };
+      otherFields = { ...otherFields, versus: value };
     } else if (name === 'fp') {
       fp = value;
     } else if (name !== 'r' || !isReleaseName(value)) {
-      const shown = readShown(name, value) ?? parseDisplayChoiceParam(name, value);
-      if (shown === null) ignored.push(name);
-      else rest = { ...rest, ...shown };
+      const displayChoice = readShown(name, value) ?? parseDisplayChoiceParam(name, value);
+      if (displayChoice === null) ignored.push(name);
+      else otherFields = { ...otherFields, ...displayChoice };
     }
   }
-  return ok({ seed, viewpoint: { at, selection, ...rest }, fp, ignored });
+  return ok({ seed, viewpoint: { at, selection, ...otherFields }, fp, ignored });
 }
 
 /** Parses a parameter that only says how the run is shown. Null if it is unknown, or has a value from a later version. */
@@ -356,15 +356,20 @@ export function checkViewpoint({
   ...fields
 }: Pick<Viewpoint, 'at' | 'selection'> & Readonly<Record<string, unknown>>): Result<Viewpoint> {
   let viewpoint: Viewpoint = { at, selection };
-  for (const [name, given] of Object.entries(fields)) {
-    const read = readBack({ ...NO_VIEWPOINT, [name]: given });
+  for (const [name, givenValue] of Object.entries(fields)) {
+    const read = readBack({ ...NO_VIEWPOINT, [name]: givenValue });
     if (isDeepEqual(read, NO_VIEWPOINT)) continue;
-    const kept = Object.entries(read ?? {}).find(([each]) => each === name);
-    if (!isDeepEqual(kept?.[1], typeof given === 'string' ? withoutSecretsInText(given) : given))
+    const readBackEntry = Object.entries(read ?? {}).find(([each]) => each === name);
+    if (
+      !isDeepEqual(
+        readBackEntry?.[1],
+        typeof givenValue === 'string' ? withoutSecretsInText(givenValue) : givenValue,
+      )
+    )
       return fail(
-        `view.${name}: expected a value that decodeLink could return, got ${formatArgument(given)}`,
+        `view.${name}: expected a value that decodeLink could return, got ${formatArgument(givenValue)}`,
       );
-    viewpoint = { ...viewpoint, [name]: given };
+    viewpoint = { ...viewpoint, [name]: givenValue };
   }
   return ok(viewpoint);
 }

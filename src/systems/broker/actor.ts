@@ -27,9 +27,9 @@ interface Append extends QueuedWork {
 /** Describes a produce request for fault injection. `bytes` is the size of its largest message. */
 function writeOf({ changefeed, batches, ddl }: Produce) {
   const records = batches.flatMap((batch) => batch.records);
-  const is = records.some(({ watermark }) => watermark > TS_ZERO) ? 'metadata' : 'rows';
+  const contentKind = records.some(({ watermark }) => watermark > TS_ZERO) ? 'metadata' : 'rows';
   const bytes = records.reduce((max, record) => Math.max(max, bytesOf(record)), 0);
-  return { changefeed, bytes, is: ddl === undefined ? is : 'schema-changes' } as const;
+  return { changefeed, bytes, is: ddl === undefined ? contentKind : 'schema-changes' } as const;
 }
 
 type Topic = readonly SharedLog<QueueRecord>[];

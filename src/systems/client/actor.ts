@@ -202,9 +202,9 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   /** Returns the waiting times of the operations that were given up or are still outstanding. */
   unansweredLatencies(monotonicUs: number): QuantileSketch {
-    const waits = this.givenUpLatencies.clone();
-    for (const { invokedAtUs } of this.slots.busy()) waits.add(monotonicUs - invokedAtUs);
-    return waits;
+    const latencies = this.givenUpLatencies.clone();
+    for (const { invokedAtUs } of this.slots.busy()) latencies.add(monotonicUs - invokedAtUs);
+    return latencies;
   }
 
   /* ---- Actor -------------------------------------------------------------------------------------- */
@@ -240,24 +240,25 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   }
 
   timer(timer: Timer, ctx: ActorContext): void {
-    const due = timer as ActorTimer;
-    switch (due.kind) {
+    const firedTimer = timer as ActorTimer;
+    switch (firedTimer.kind) {
       case 'client.begin':
-        this.onBegin(due.workload, ctx);
+        this.onBegin(firedTimer.workload, ctx);
         return;
       case 'client.phase':
-        this.onPhase(due.workload, ctx);
+        this.onPhase(firedTimer.workload, ctx);
         return;
       case 'client.next':
-        this.onNext(this.slots.get(due.slot), due.changes, ctx);
+        this.onNext(this.slots.get(firedTimer.slot), firedTimer.changes, ctx);
         return;
       case 'client.slept': {
-        const slot = this.slots.get(due.slot);
-        if (slot.busy && slot.request === due.request) operationOf(slot.spec).onWake?.(slot, this, ctx);
+        const slot = this.slots.get(firedTimer.slot);
+        if (slot.busy && slot.request === firedTimer.request)
+          operationOf(slot.spec).onWake?.(slot, this, ctx);
         return;
       }
       case 'client.job':
-        this.begin(this.slots.takeOneOff(), transactionOf(due.job), '', ctx);
+        this.begin(this.slots.takeOneOff(), transactionOf(firedTimer.job), '', ctx);
         return;
       case 'client.sweep':
         this.onSweep(ctx);
@@ -266,7 +267,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
       case 'client.pd-retry':
       case 'client.pd-discover':
       case 'client.pd-timeout':
-        this.tikv.timer(due, this, ctx);
+        this.tikv.timer(firedTimer, this, ctx);
         return;
     }
   }

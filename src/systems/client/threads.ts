@@ -107,8 +107,8 @@ export function resume(
   host: ThreadHost,
   ctx: ActorContext,
 ): void {
-  const needed = workload.threadsAt(workload.loadFactor);
-  const done = slots.filter(({ isDone, thread }) => isDone && thread < needed);
+  const threadsNeeded = workload.threadsAt(workload.loadFactor);
+  const done = slots.filter(({ isDone, thread }) => isDone && thread < threadsNeeded);
   workload.active += done.length;
   workload.activeAdded += done.filter(({ thread }) => thread >= workload.threads).length;
   for (const slot of done) {

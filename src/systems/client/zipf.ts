@@ -24,8 +24,8 @@ function cumulative(ranks: number, of: number | null): Int32Array {
     sum += root / i;
     sums[i - 1] = sum;
   }
-  const whole = of ?? sum;
-  return Int32Array.from(sums, (each) => Math.floor((each / whole) * SCALE));
+  const totalWeight = of ?? sum;
+  return Int32Array.from(sums, (each) => Math.floor((each / totalWeight) * SCALE));
 }
 
 /** Returns `x^(1/100)`, by Newton's method from a guess below it. The weight 1/i^0.99 is that root of i, divided by i. */

@@ -52,7 +52,7 @@ export class ConsumerActor implements Actor {
   /** By partition, the last watermark as decimal digits. A row at or below it is a duplicate. */
   private watermarks = new Map<number, string>();
   /** By partition, the row versions above the watermark that were already read, to detect duplicates. */
-  private seen = new Map<number, readonly string[]>();
+  private seenVersions = new Map<number, readonly string[]>();
   private pendingFetch = { id: 0, polls: 0 };
   private repeated = 0;
   private backwards = 0;
@@ -116,7 +116,7 @@ export class ConsumerActor implements Actor {
     copy.offsets = this.offsets;
     copy.records = new Map(this.records);
     copy.watermarks = new Map(this.watermarks);
-    copy.seen = new Map(this.seen);
+    copy.seenVersions = new Map(this.seenVersions);
     copy.pendingFetch = this.pendingFetch;
     copy.repeated = this.repeated;
     copy.backwards = this.backwards;
@@ -152,8 +152,10 @@ export class ConsumerActor implements Actor {
     const event = JSON.parse(value) as Event;
     if (event.type === 'TIDB_WATERMARK') {
       this.watermarks.set(partition, ts);
-      const beyond = this.seen.get(partition)?.filter((version) => isLater(version.split('@')[1] ?? '', ts));
-      this.seen.set(partition, beyond ?? []);
+      const beyond = this.seenVersions
+        .get(partition)
+        ?.filter((version) => isLater(version.split('@')[1] ?? '', ts));
+      this.seenVersions.set(partition, beyond ?? []);
       if (partition === 0)
         this.rowsAboveDdlWatermark = this.rowsAboveDdlWatermark.filter((row) => isLater(row.ts, ts));
       return;
@@ -163,19 +165,19 @@ export class ConsumerActor implements Actor {
     if (row === undefined) return;
     const table = `${event.database}.${event.table}`;
     const id = (event.pkNames ?? []).map((name) => row[name]).join('/');
-    const seen = this.seen.get(partition) ?? [];
+    const seenVersions = this.seenVersions.get(partition) ?? [];
     const version = `${table}/${id}@${ts}`;
-    if (!isLater(ts, this.watermarks.get(partition) ?? '') || seen.includes(version)) {
+    if (!isLater(ts, this.watermarks.get(partition) ?? '') || seenVersions.includes(version)) {
       this.repeated++;
       return;
     }
-    this.seen.set(partition, [...seen, version]);
+    this.seenVersions.set(partition, [...seenVersions, version]);
     const record = { table, id, ts, deleted: event.type === 'DELETE' };
     this.rowsAboveDdlWatermark = [...this.rowsAboveDdlWatermark, { ...record, columns: Object.keys(row) }];
-    const held = this.moves.reduce<StoredRow | null>((each, move) => each && moved(each, move), record);
-    if (held === null) return;
-    if (isLater(this.records.get(keyOf(held))?.ts ?? '', ts)) this.backwards++;
-    this.records.set(keyOf(held), held);
+    const movedRow = this.moves.reduce<StoredRow | null>((each, move) => each && moved(each, move), record);
+    if (movedRow === null) return;
+    if (isLater(this.records.get(keyOf(movedRow))?.ts ?? '', ts)) this.backwards++;
+    this.records.set(keyOf(movedRow), movedRow);
   }
 
   private onDdl({ type, database, table: name, sql }: Event, ts: string): void {
@@ -189,8 +191,8 @@ export class ConsumerActor implements Actor {
     for (const row of this.rowsAboveDdlWatermark)
       if (row.table === table && isLater(row.ts, ts) && row.columns.includes(added)) this.beforeDdl++;
     // The message of a RENAME has the new name, and only its statement has the old one.
-    const former = /^RENAME TABLE `(\w+)`\.`(\w+)`/.exec(sql)?.slice(1).join('.');
-    if (former !== undefined) this.move({ ts, table: former, to: table });
+    const oldName = /^RENAME TABLE `(\w+)`\.`(\w+)`/.exec(sql)?.slice(1).join('.');
+    if (oldName !== undefined) this.move({ ts, table: oldName, to: table });
     else if (type === 'TRUNCATE' || type === 'ERASE') this.move({ ts, table, to: null });
   }
 

@@ -76,8 +76,8 @@ function renewalOf({ from, ask, lease }: Renewal): string {
 }
 
 function readRenewal(context: string): Renewal | null {
-  const [what, ask, lease, from = ''] = context.split(' ');
-  return what === 'renew' ? { from, ask: Number(ask), lease: Number(lease) } : null;
+  const [requestKind, ask, lease, from = ''] = context.split(' ');
+  return requestKind === 'renew' ? { from, ask: Number(ask), lease: Number(lease) } : null;
 }
 
 interface WalWork extends QueuedWork {
@@ -115,7 +115,7 @@ export class EtcdMember {
   private writing = false;
   private ticks = 0;
   private leaderlessSince = 0;
-  private starts = 0;
+  private startCount = 0;
   /** The number of the last request. It survives a crash, so that a response to an earlier request cannot be mistaken for a new one's. */
   private lastRequestId = 0;
   private pending = new Map<number, PendingRequest>();
@@ -166,36 +166,37 @@ export class EtcdMember {
   }
 
   start(ctx: ActorContext): void {
-    this.starts++;
+    this.startCount++;
     // A new cluster elects a leader at once, as its Regions do. A restarted member waits less than a full timeout (etcd: adjustTicks).
-    if (this.starts === 1 && this.id === 1) this.node.campaign();
-    else if (this.starts > 1) for (let i = 0; i < this.electionTicks - 2; i++) this.node.tick();
+    if (this.startCount === 1 && this.id === 1) this.node.campaign();
+    else if (this.startCount > 1) for (let i = 0; i < this.electionTicks - 2; i++) this.node.tick();
     // Members that ticked in step would split the vote whenever two of them drew the same timeout.
     ctx.setTimer(ctx.rng('tick').below(this.options.tickUs) + 1, TICK);
     this.handleReadies(ctx);
   }
 
   receive(from: ProcessId, message: Message, ctx: ActorContext): void {
-    const known = message as EtcdRequest | EtcdPeerMessage;
-    switch (known.kind) {
+    const typedMessage = message as EtcdRequest | EtcdPeerMessage;
+    switch (typedMessage.kind) {
       case 'etcd.raft':
-        this.node.step(known.message);
+        this.node.step(typedMessage.message);
         break;
       case 'etcd.renew':
-        if (this.isLessor) this.node.readIndex(renewalOf({ from, ask: known.id, lease: known.lease }));
+        if (this.isLessor)
+          this.node.readIndex(renewalOf({ from, ask: typedMessage.id, lease: typedMessage.lease }));
         break;
       case 'etcd.renew-response':
-        this.onRenewed(known.id, known.ttlUs, ctx);
+        this.onRenewed(typedMessage.id, typedMessage.ttlUs, ctx);
         return;
       case 'etcd.watch':
-        this.state.onWatch(from, known, ctx);
+        this.state.onWatch(from, typedMessage, ctx);
         return;
       case 'etcd.watch-cancel':
-        this.state.cancelWatch(from, known.watch);
+        this.state.cancelWatch(from, typedMessage.watch);
         return;
       default: {
         const untilTick = this.ticks + REQUEST_TICKS + 2 * this.electionTicks;
-        this.pending.set(++this.lastRequestId, { from, request: known, untilTick });
+        this.pending.set(++this.lastRequestId, { from, request: typedMessage, untilTick });
         this.submit(this.lastRequestId, ctx);
       }
     }
@@ -258,7 +259,7 @@ export class EtcdMember {
     copy.writing = this.writing;
     copy.ticks = this.ticks;
     copy.leaderlessSince = this.leaderlessSince;
-    copy.starts = this.starts;
+    copy.startCount = this.startCount;
     copy.lastRequestId = this.lastRequestId;
     copy.pending = new Map(this.pending);
     copy.unsent = this.unsent.slice();
@@ -270,7 +271,7 @@ export class EtcdMember {
   afterCrash(): EtcdMember {
     const next = new EtcdMember(this.options);
     next.rng = this.rng.clone();
-    next.starts = this.starts;
+    next.startCount = this.startCount;
     next.lastRequestId = this.lastRequestId;
     next.node = next.nodeOn(this.node.storage.clone());
     return next;
@@ -303,19 +304,20 @@ export class EtcdMember {
   /** Persists a Ready and sends its messages. A leader sends appends and heartbeats while its disk still writes. Other messages wait. */
   private persistAndSend(ready: Ready, ctx: ActorContext): void {
     const { entries, hardState, messages } = ready;
-    const early = this.leads
+    const earlyMessages = this.leads
       ? messages.filter(({ type }) => type === 'MsgApp' || type === 'MsgHeartbeat')
       : [];
-    const late = early.length === 0 ? messages : messages.filter((message) => !early.includes(message));
-    this.send(early, ctx);
+    const messagesAfterWal =
+      earlyMessages.length === 0 ? messages : messages.filter((message) => !earlyMessages.includes(message));
+    this.send(earlyMessages, ctx);
     if (ready.mustSync) {
       this.writing = true;
-      const work: WalWork = { kind: 'etcd.wal', entries, hardState, messages: late };
+      const work: WalWork = { kind: 'etcd.wal', entries, hardState, messages: messagesAfterWal };
       ctx.write(work, HEADER_BYTES + entriesSize(entries));
       return;
     }
     this.save(entries, hardState);
-    this.send(late, ctx);
+    this.send(messagesAfterWal, ctx);
     this.node.advance();
   }
 
@@ -429,13 +431,13 @@ export class EtcdMember {
   /** Fails the clients whose requests have timed out. After a long time without a leader, it fails all clients, including watchers. */
   private failTimedOut(ctx: ActorContext): void {
     const leaderless = this.ticks - this.leaderlessSince >= LEADERLESS_TIMEOUTS * this.electionTicks;
-    const late = new Set<ProcessId>();
+    const timedOutClients = new Set<ProcessId>();
     for (const { from, untilTick } of this.pending.values())
-      if (leaderless || this.ticks >= untilTick) late.add(from);
-    if (leaderless) for (const process of this.state.watching()) late.add(process);
+      if (leaderless || this.ticks >= untilTick) timedOutClients.add(from);
+    if (leaderless) for (const process of this.state.watching()) timedOutClients.add(process);
     const error = leaderless ? 'etcdserver: no leader' : 'etcdserver: request timed out';
     const failed: EtcdFailed = { kind: 'etcd.failed', bytes: HEADER_BYTES, error };
-    for (const process of late) {
+    for (const process of timedOutClients) {
       ctx.sometimes('etcd.request-given-up');
       this.forget(process);
       answer(process, failed, ctx);
@@ -476,7 +478,7 @@ export class EtcdMember {
   }
 
   private nodeOn(storage: MemoryStorage): RawNode {
-    const rng = this.rng.fork(`raft/${this.starts}`);
+    const rng = this.rng.fork(`raft/${this.startCount}`);
     return startNode({ id: this.id, rng, storage, settings: this.settings });
   }
 }

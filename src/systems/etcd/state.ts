@@ -72,10 +72,10 @@ export class EtcdState {
         return;
       }
       case 'etcd.revoke': {
-        const known = this.leases.remove(request.lease) !== null;
+        const hadLease = this.leases.remove(request.lease) !== null;
         if (duties.replies)
           answer(from, { kind: 'etcd.revoke-response', bytes: HEADER_BYTES, id: request.id }, ctx);
-        if (known) this.publish(this.store.deleteLeased(request.lease), ctx);
+        if (hadLease) this.publish(this.store.deleteLeased(request.lease), ctx);
         return;
       }
       case 'etcd.txn':

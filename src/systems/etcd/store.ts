@@ -32,9 +32,9 @@ export class EtcdStore {
       const kv = this.keys.get(key);
       return kv === undefined ? [] : [kv];
     }
-    const found: EtcdKeyValue[] = [];
-    for (const kv of this.keys.values()) if (kv.key.startsWith(key)) found.push(kv);
-    return found.sort((a, b) => (a.key < b.key ? -1 : 1));
+    const matches: EtcdKeyValue[] = [];
+    for (const kv of this.keys.values()) if (kv.key.startsWith(key)) matches.push(kv);
+    return matches.sort((a, b) => (a.key < b.key ? -1 : 1));
   }
 
   /** Runs a transaction whose leases the caller has already checked. */

@@ -152,8 +152,8 @@ export class ObjectStoreActor implements Actor {
 }
 
 function writeOf({ changefeed, path, body, ddl }: PutObject) {
-  const is = METADATA.test(path) ? 'metadata' : 'rows';
-  return { changefeed, bytes: body.length, is: ddl === undefined ? is : 'schema-changes' } as const;
+  const contentKind = METADATA.test(path) ? 'metadata' : 'rows';
+  return { changefeed, bytes: body.length, is: ddl === undefined ? contentKind : 'schema-changes' } as const;
 }
 
 function answer(

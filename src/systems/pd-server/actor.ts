@@ -59,7 +59,7 @@ export class PdServer implements Actor {
    * Requests that wait until this process first finds a leader, because it accepts no client connections before that (etcd:
    * server/embed/serve.go). Null afterwards.
    */
-  private early: readonly EarlyRequest[] | null = [];
+  private earlyRequests: readonly EarlyRequest[] | null = [];
 
   constructor(
     pd: PdActor,
@@ -83,7 +83,7 @@ export class PdServer implements Actor {
       if (message.kind.startsWith('etcd.')) this.etcd.receive(from, message, etcd);
       // To resign, PD's leader transfers etcd's leadership, and PD's follows (pd: pkg/member/member.go, ResignEtcdLeader).
       else if (message.kind === 'pd.resign') this.etcd.resign(etcd);
-      else if (this.early !== null) this.early = [...this.early, { from, message }];
+      else if (this.earlyRequests !== null) this.earlyRequests = [...this.earlyRequests, { from, message }];
       else this.pd.receive(from, message, pd);
     });
   }
@@ -106,7 +106,7 @@ export class PdServer implements Actor {
 
   disconnected(peer: ProcessId, ctx: ActorContext): void {
     this.dispatch(ctx, (pd, etcd) => {
-      this.early = this.early?.filter(({ from }) => from !== peer) ?? null;
+      this.earlyRequests = this.earlyRequests?.filter(({ from }) => from !== peer) ?? null;
       this.etcd.disconnected(peer, etcd);
       this.pd.disconnected(peer, pd);
     });
@@ -118,7 +118,7 @@ export class PdServer implements Actor {
 
   clone(): PdServer {
     const copy = new PdServer(this.pd.clone(), this.etcd.clone(), this.preference);
-    copy.early = this.early;
+    copy.earlyRequests = this.earlyRequests;
     return copy;
   }
 
@@ -138,7 +138,7 @@ export class PdServer implements Actor {
       else this.pd.receive(ctx.self, next.message, pd);
       this.pd.onEtcdLeaderChanged(this.etcd.leads, pd);
     }
-    if (this.early !== null && this.pd.knowsLeader) this.open(ctx);
+    if (this.earlyRequests !== null && this.pd.knowsLeader) this.open(ctx);
   }
 
   /**
@@ -152,8 +152,8 @@ export class PdServer implements Actor {
   }
 
   private open(ctx: ActorContext): void {
-    const early = this.early ?? [];
-    this.early = null;
-    for (const { from, message } of early) this.receive(from, message, ctx);
+    const earlyRequests = this.earlyRequests ?? [];
+    this.earlyRequests = null;
+    for (const { from, message } of earlyRequests) this.receive(from, message, ctx);
   }
 }

@@ -56,7 +56,7 @@ export class PdActor implements Actor {
   private service: PdService;
   /** The leader election, or null if PD has only one member. */
   private election: Election | null;
-  private leads: boolean;
+  private isLeader: boolean;
 
   constructor(options: PdOptions, disk = new PdDisk(options.firstRegionId, options.firstPeerId)) {
     this.options = options;
@@ -67,7 +67,7 @@ export class PdActor implements Actor {
     this.service = PdService.first(options.config, { pd: process, cluster }, disk);
     const leaseUs = options.config.pd.leaderLeaseUs;
     this.election = etcd === undefined ? null : new Election({ process, etcd, leaseUs, rules });
-    this.leads = this.election === null;
+    this.isLeader = this.election === null;
   }
 
   /** This member's view of the cluster. Only meaningful on the leader. */
@@ -82,7 +82,7 @@ export class PdActor implements Actor {
 
   /** True if this member is the leader and grants timestamps. */
   get serving(): boolean {
-    return this.leads && this.tso.serving;
+    return this.isLeader && this.tso.serving;
   }
 
   leaseEndUs(lease: number): number | null {
@@ -97,12 +97,12 @@ export class PdActor implements Actor {
   /** True if this member is the leader, or knows that another member is. */
   get knowsLeader(): boolean {
     const leader = this.election?.leader ?? '';
-    return this.leads || (leader !== '' && leader !== this.options.process);
+    return this.isLeader || (leader !== '' && leader !== this.options.process);
   }
 
   /** True if this member is PD's leader, even if it does not serve timestamps yet. */
   get leading(): boolean {
-    return this.leads;
+    return this.isLeader;
   }
 
   /**
@@ -164,14 +164,14 @@ export class PdActor implements Actor {
       this.onElectionEvent(election.receive(message as EtcdResponse, ctx), ctx);
       this.tso.leaseUntilUs = election.leaseUntilUs;
     } else if (message.kind === 'pd.resign') {
-      if (!this.leads) return;
+      if (!this.isLeader) return;
       election.resign(ctx);
       this.stepDown(['pd.resigned'], ctx);
     } else if (message.kind === 'pd.get-members') {
-      const leader = this.leads ? ctx.self : election.leader;
+      const leader = this.isLeader ? ctx.self : election.leader;
       const answer: GetMembersResponse = { kind: 'pd.get-members-response', bytes: ANSWER_BYTES, leader };
       ctx.send(from, answer);
-    } else if (this.leads) {
+    } else if (this.isLeader) {
       this.serve(from, message, new SavingContext(ctx, election));
     } else if (isRequest(message)) {
       const answer: PdNotLeader = { kind: 'pd.not-leader', bytes: ANSWER_BYTES, leader: election.leader };
@@ -188,23 +188,23 @@ export class PdActor implements Actor {
   }
 
   timer(timer: Timer, ctx: ActorContext): void {
-    const due = timer as PdTimer;
+    const firedTimer = timer as PdTimer;
     const { election } = this;
-    switch (due.kind) {
+    switch (firedTimer.kind) {
       case 'pd.keep-alive':
       case 'pd.campaign':
       case 'pd.etcd-retry':
-        election?.timer(due, ctx);
+        election?.timer(firedTimer, ctx);
         return;
       case 'pd.tso-tick':
-        if (election !== null && this.leads) {
+        if (election !== null && this.isLeader) {
           const reason = this.whyNotLead(election, ctx);
           if (reason !== null) this.stepDown(reason, ctx);
         }
-        this.tso.onTick(due, this.leads, this.saving(ctx));
+        this.tso.onTick(firedTimer, this.isLeader, this.saving(ctx));
         return;
       default:
-        if (this.leads) this.service.onTimer(due, this.saving(ctx));
+        if (this.isLeader) this.service.onTimer(firedTimer, this.saving(ctx));
     }
   }
 
@@ -234,7 +234,7 @@ export class PdActor implements Actor {
     copy.tso = this.tso.clone();
     copy.service = this.service.clone(copy.disk);
     copy.election = this.election?.clone() ?? null;
-    copy.leads = this.leads;
+    copy.isLeader = this.isLeader;
     copy.initialDisk = this.initialDisk;
     return copy;
   }
@@ -274,7 +274,7 @@ export class PdActor implements Actor {
     this.disk = this.initialDisk.clone();
     for (const work of saved) this.disk.apply(work);
     this.service = this.service.restarted(this.disk);
-    this.leads = true;
+    this.isLeader = true;
     this.tso.leaseUntilUs = election.leaseUntilUs;
     this.startLeading(new SavingContext(ctx, election));
   }
@@ -295,9 +295,9 @@ export class PdActor implements Actor {
   }
 
   private stepDown(reason: StepDownReason, ctx: ActorContext): void {
-    if (!this.leads || this.election === null) return;
+    if (!this.isLeader || this.election === null) return;
     const { process, cluster } = this.options;
-    this.leads = false;
+    this.isLeader = false;
     ctx.trace({ kind: 'pd.stepped-down', pd: process, cluster, reason });
     ctx.sometimes('pd.stepped-down');
     this.tso.stop(ctx);

@@ -83,10 +83,10 @@ const balanceRegion: BalanceScheduler = (info, pick) => {
   for (const from of sources) {
     if (!info.mayChange('remove', from)) continue;
     const lowered = info.score(from, -margin(from));
-    const held = info.regions.filter(({ region }) => peerOnStore(region, from) !== null);
+    const regionsOnStore = info.regions.filter(({ region }) => peerOnStore(region, from) !== null);
     for (const to of targets) {
       if (lowered <= (raised.get(to) ?? 0) || !info.mayChange('add', to)) continue;
-      const rows = held.filter((row) => mayMove(info, row, from, to));
+      const rows = regionsOnStore.filter((row) => mayMove(info, row, from, to));
       // Prefer followers, because moving a leader costs a leader transfer.
       const followers = rows.filter((row) => row.leaderStore !== from);
       const choice = followers.length > 0 ? followers : rows;
@@ -130,10 +130,10 @@ const balanceHot: BalanceScheduler = (info) => {
   for (const row of info.regions)
     loads.set(row.leaderStore, (loads.get(row.leaderStore) ?? 0) + info.flow(row.region.id).opsPerS);
   for (const from of ranked(info, loads, ({ state }) => state === 'up').reverse()) {
-    const led = hot
+    const ledRegions = hot
       .filter((row) => row.leaderStore === from && isFree(info, row, PRIORITY.high))
       .sort((a, b) => info.flow(b.region.id).opsPerS - info.flow(a.region.id).opsPerS);
-    for (const row of led) {
+    for (const row of ledRegions) {
       const rate = info.flow(row.region.id).opsPerS;
       const to = ranked(info, loads, takesLeaders).find(
         (store) =>

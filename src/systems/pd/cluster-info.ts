@@ -102,10 +102,10 @@ export class Load {
 
   private expect(operator: Operator, row: RegionRow | undefined): void {
     if (row === undefined) return;
-    const move = (store: StoreId, by: 1 | -1): void => {
-      add(this.peers, store, by);
-      add(this.sizes, store, by * sizeOf(row));
-      add(this.movingMib, store, by * sizeOf(row));
+    const move = (store: StoreId, delta: 1 | -1): void => {
+      add(this.peers, store, delta);
+      add(this.sizes, store, delta * sizeOf(row));
+      add(this.movingMib, store, delta * sizeOf(row));
     };
     for (const step of [operator.step, ...operator.then]) {
       if (step.type === 'change-peer' && step.change === 'add-learner') {

@@ -141,7 +141,7 @@ export class Election {
    */
   save(work: PdWork, bytes: number, ctx: ActorContext): void {
     const guarded = work.kind !== 'pd.save-window' || ruleOn(this.options.rules, 'R-TSO-SAVE-GUARDED');
-    const mine: EtcdCompare = {
+    const leaderGuard: EtcdCompare = {
       target: 'create',
       key: LEADER_KEY,
       op: '=',
@@ -154,7 +154,7 @@ export class Election {
       leaderRevision: this.leaderKeyRevision,
       askedUs: ctx.monotonicUs(),
     });
-    const compares = guarded ? [mine] : [];
+    const compares = guarded ? [leaderGuard] : [];
     this.send({ kind: 'etcd.txn', bytes: 64 + bytes, id, compares, success: [put], failure: [] }, ctx);
   }
 
@@ -293,10 +293,18 @@ export class Election {
    */
   private clearOwnKey(ctx: ActorContext): void {
     if (this.phase !== 'watching') return;
-    const own: EtcdCompare = { target: 'value', key: LEADER_KEY, op: '=', value: this.options.process };
+    const leaderGuard: EtcdCompare = {
+      target: 'value',
+      key: LEADER_KEY,
+      op: '=',
+      value: this.options.process,
+    };
     const clear = { type: 'delete', key: LEADER_KEY, prefix: false } as const;
     const id = this.expect({ for: 'clear' });
-    this.send({ kind: 'etcd.txn', bytes: 64, id, compares: [own], success: [clear], failure: [] }, ctx);
+    this.send(
+      { kind: 'etcd.txn', bytes: 64, id, compares: [leaderGuard], success: [clear], failure: [] },
+      ctx,
+    );
   }
 
   private campaign(ctx: ActorContext): void {

@@ -24,13 +24,13 @@ export function cachedFit(
   compute: () => RegionFit<Member>,
 ): RegionFit<Member> {
   const { region, leaderStore, pending } = row;
-  const known = FITS.get(region);
+  const cachedEntry = FITS.get(region);
   if (
-    known?.cacheKey === cacheKey &&
-    known.leaderStore === leaderStore &&
-    String(known.pending) === String(pending)
+    cachedEntry?.cacheKey === cacheKey &&
+    cachedEntry.leaderStore === leaderStore &&
+    String(cachedEntry.pending) === String(pending)
   )
-    return known.fit;
+    return cachedEntry.fit;
   const fit = compute();
   if (fit.orphans.length === 0) FITS.set(region, { cacheKey, leaderStore, pending, fit });
   return fit;

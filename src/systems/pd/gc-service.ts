@@ -86,13 +86,13 @@ export class GcService {
   onTimer(timer: GcTimer, ctx: ActorContext): void {
     if (!this.worker.isCurrent(timer)) return;
     this.worker.arm(ctx);
-    const wanted = this.worker.wanted(ctx);
-    if (wanted === TS_ZERO) return;
+    const wantedTs = this.worker.wanted(ctx);
+    if (wantedTs === TS_ZERO) return;
     const nowMs = ctx.wallMs();
-    const own = this.safePoints.update(GC_WORKER, wanted, GC_WORKER_TTL_US, nowMs);
-    if (own !== null) save({ kind: 'pd.save-safe-point', safePoint: own }, ctx);
+    const workerSafePoint = this.safePoints.update(GC_WORKER, wantedTs, GC_WORKER_TTL_US, nowMs);
+    if (workerSafePoint !== null) save({ kind: 'pd.save-safe-point', safePoint: workerSafePoint }, ctx);
     const ts = this.worker.allowed(this.gcSafePoint, this.safePoints.min(nowMs), ctx);
-    ctx.sometimes('gc.held-by-service', this.safePoints.min(nowMs) < wanted);
+    ctx.sometimes('gc.held-by-service', this.safePoints.min(nowMs) < wantedTs);
     if (ts > this.gcSafePoint) save({ kind: 'pd.save-gc-safe-point', ts }, ctx);
   }
 

@@ -37,9 +37,9 @@ export class IdAllocator {
   wanted(step: number): { readonly regionBound: RegionId; readonly peerBound: PeerId } | null {
     const regionsNeeded = Math.max(step / 2, this.shortOfRegions);
     const peersNeeded = Math.max(step / 2, this.shortOfPeers);
-    const low =
+    const isRunningLow =
       this.regionBound - this.nextRegion < regionsNeeded || this.peerBound - this.nextPeer < peersNeeded;
-    if (this.saving || !low) return null;
+    if (this.saving || !isRunningLow) return null;
     this.saving = true;
     // The bounds never decrease. Peer ids are used up faster, because each Region takes one per replica.
     return {

@@ -101,14 +101,14 @@ function whyTooLarge(row: RegionRow, target: RegionRow, info: ClusterInfo): PdId
   const size = sizeOf(target);
   if (size > Math.max(TARGET_MAX_MIB, TARGET_MAX_REGIONS * maxMib))
     return ['rest.target-too-large', id, size];
-  const both = size + sizeOf(row);
+  const mergedSize = size + sizeOf(row);
   if (splitMib === 0) return null;
   const leavesSmall = (total: number, perMib: number, small: number): boolean => {
-    const rest = total % (splitMib * perMib);
-    return total >= maxMib * perMib && rest !== 0 && rest <= small;
+    const remainder = total % (splitMib * perMib);
+    return total >= maxMib * perMib && remainder !== 0 && remainder <= small;
   };
-  return leavesSmall(both, 1, config.maxMergeRegionBytes / MIB) ||
+  return leavesSmall(mergedSize, 1, config.maxMergeRegionBytes / MIB) ||
     leavesSmall(row.keys + target.keys, KEYS_PER_MIB, config.maxMergeRegionKeys)
-    ? ['rest.split-again', id, both]
+    ? ['rest.split-again', id, mergedSize]
     : null;
 }

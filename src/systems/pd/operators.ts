@@ -230,10 +230,10 @@ function mergeProgress(
   const target = table.byId(originTarget.id)?.region ?? null;
   if (target === null) return cancelled('cancel.region-gone', originTarget.id);
   if (changed(originTarget, target)) {
-    const covers =
+    const coversOrigin =
       target.startKey <= origin.startKey &&
       (target.endKey === '' || (origin.endKey !== '' && origin.endKey <= target.endKey));
-    return covers ? FINISHED : cancelled('cancel.region-changed', originTarget.id);
+    return coversOrigin ? FINISHED : cancelled('cancel.region-changed', originTarget.id);
   }
   if (source === null) return RUNNING;
   if (source.epoch.version >= origin.epoch.version + 2) return cancelled('cancel.merge-rolled-back');

@@ -87,13 +87,14 @@ export class Patrol {
   startRounds(leaving: boolean, ctx: ActorContext): void {
     this.idleReasons.clear();
     const { schedulers, evicted } = this.picture.schedule;
-    const wanted = leaving || evicted.length > 0 || schedulers.some((name) => name !== 'joint-state-checker');
-    if (wanted && !this.running) {
+    const isPatrolNeeded =
+      leaving || evicted.length > 0 || schedulers.some((name) => name !== 'joint-state-checker');
+    if (isPatrolNeeded && !this.running) {
       this.round++;
       this.isTurnArmed = false;
       this.arm(ctx);
     }
-    this.running = wanted;
+    this.running = isPatrolNeeded;
   }
 
   private arm(ctx: ActorContext): void {
@@ -124,16 +125,17 @@ export class Patrol {
     const nowUs = ctx.monotonicUs();
     if (!picture.isPrepared(around, nowUs)) {
       const rows = around.world.regions.table.all();
-      const known = rows.filter(({ leaderStore }) => leaderStore !== 0).length;
-      this.traceIdle('prepare-checker', ['rest.not-prepared', known, rows.length], ctx);
+      const knownLeaderCount = rows.filter(({ leaderStore }) => leaderStore !== 0).length;
+      this.traceIdle('prepare-checker', ['rest.not-prepared', knownLeaderCount, rows.length], ctx);
       return;
     }
     picture.refresh(around, nowUs);
     // Within a round only new operators change the view, so it is rebuilt only when their number changes.
-    let seen = picture.info(around, nowUs);
+    let clusterInfo = picture.info(around, nowUs);
     const info = (): ClusterInfo => {
-      if (seen.operators.length !== around.scheduler.running) seen = picture.info(around, nowUs);
-      return seen;
+      if (clusterInfo.operators.length !== around.scheduler.running)
+        clusterInfo = picture.info(around, nowUs);
+      return clusterInfo;
     };
     if (isPatrol) this.runCheckers(info, around, ctx);
     this.runSchedulers(isPatrol, info, around, ctx);

@@ -28,10 +28,10 @@ export function rulesNow(
           ...range,
           rules: range.rules.map((rule) => (isDefaultRule(rule) ? { ...rule, count: maxReplicas } : rule)),
         }));
-  const usual = defaultRule(maxReplicas, isolation);
-  if (leaderZone === undefined) return [{ startKey: '', rules: [usual] }];
+  const baseRule = defaultRule(maxReplicas, isolation);
+  if (leaderZone === undefined) return [{ startKey: '', rules: [baseRule] }];
   const staying = stores.filter(({ state, leaving }) => state !== 'down' && !leaving);
-  return [{ startKey: '', rules: leaderZoneRules(leaderZone, usual, staying) }];
+  return [{ startKey: '', rules: leaderZoneRules(leaderZone, baseRule, staying) }];
 }
 
 /** True if there is a default rule, whose count max-replicas sets (pd: server/server.go). */

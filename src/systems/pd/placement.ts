@@ -106,7 +106,7 @@ export function planChanges(
   const transfer: Step[] =
     candidate === leader ? [] : [{ type: 'transfer-leader', toStore: candidate, awayFrom: leader }];
   const first = old.includes(candidate) ? transfer : [];
-  const within = old.includes(candidate) ? [] : transfer;
+  const transferInJoint = old.includes(candidate) ? [] : transfer;
 
   const [only] = promoted;
   if (demoted.length === 0 && promoted.length === 1 && only !== undefined)
@@ -117,7 +117,7 @@ export function planChanges(
   const enter: Step = { type: 'enter-joint', promote: promoted, demote };
   // A single change needs no joint state.
   const leave: Step[] = promoted.length + demote.length === 1 ? [] : [{ type: 'leave-joint' }];
-  return [...adds, ...first, enter, ...within, ...leave, ...removes];
+  return [...adds, ...first, enter, ...transferInJoint, ...leave, ...removes];
 }
 
 /** Chooses the leader after the change: the current one if possible, else an old voter, else a new one. Ties go to the lowest store id. */

@@ -44,7 +44,7 @@ export function planOf(peers: readonly Survivor[], failed: readonly StoreId[]): 
       : hasQuorum(region, ({ storeId }) => replicas.some(({ store }) => store === storeId));
   };
 
-  const lost = newest
+  const lostRegions = newest
     .all()
     .map(({ region }) => region)
     .filter((region) => !canElect(region));
@@ -52,15 +52,15 @@ export function planOf(peers: readonly Survivor[], failed: readonly StoreId[]): 
     regions.filter((region) => !members(region).some(({ forced }) => forced));
   const bestOf = (region: Region) =>
     members(region).reduce((best, peer) => (isBetterLeader(peer, best) ? peer : best));
-  const columnar = unforced(lost)
+  const columnar = unforced(lostRegions)
     .map(bestOf)
     .filter(({ onTiFlash }) => onTiFlash);
   if (columnar.length > 0) return { stage: 'destroy-tiflash', peers: columnar };
 
   // Recover merge targets first. A source that got a leader first would overwrite the PrepareMerge that its target is about to send it
   // (tikv#12627).
-  const targets = lost.filter((region) => members(region).some(({ commitsMerge }) => commitsMerge));
-  const leaders = unforced(targets.length > 0 ? targets : lost).map((region) => {
+  const targets = lostRegions.filter((region) => members(region).some(({ commitsMerge }) => commitsMerge));
+  const leaders = unforced(targets.length > 0 ? targets : lostRegions).map((region) => {
     const replicas = members(region);
     const absent = region.peers
       .map(({ storeId }) => storeId)
@@ -68,7 +68,7 @@ export function planOf(peers: readonly Survivor[], failed: readonly StoreId[]): 
     return { ...bestOf(region), absent };
   });
   if (leaders.length > 0) return { stage: 'force', leaders };
-  if (lost.length > 0 || peers.some(({ forced }) => forced)) return { stage: 'wait' };
+  if (lostRegions.length > 0 || peers.some(({ forced }) => forced)) return { stage: 'wait' };
 
   const isObsolete = (peer: Survivor): boolean => {
     const current = newest.byId(peer.region.id)?.region;
@@ -90,8 +90,8 @@ export function planOf(peers: readonly Survivor[], failed: readonly StoreId[]): 
   // A replica that lags may be about to apply the split that fills the hole.
   if (peers.some(({ region }) => holes.some((hole) => rangesOverlap(hole, region)))) return { stage: 'wait' };
   if (holes.length > 0) return { stage: 'create', holes };
-  const leading = (row: Survivor) => members(row.region).find(({ leads }) => leads) ?? row;
-  return { stage: 'done', regions: newest.all().map((row) => ({ ...leading(row), region: row.region })) };
+  const leaderRowOf = (row: Survivor) => members(row.region).find(({ leads }) => leads) ?? row;
+  return { stage: 'done', regions: newest.all().map((row) => ({ ...leaderRowOf(row), region: row.region })) };
 }
 
 /** Returns each Region at its newest epoch, omitting Regions that overlap a newer one. */

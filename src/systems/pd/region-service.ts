@@ -29,8 +29,8 @@ export class RegionService {
 
   /** Records a Region heartbeat. Returns false if it is stale. */
   onHeartbeat(beat: RegionHeartbeat, ctx: ActorContext): boolean {
-    const known = this.table.byId(beat.region.id);
-    const isStale = known !== null && known.term > beat.term;
+    const knownRow = this.table.byId(beat.region.id);
+    const isStale = knownRow !== null && knownRow.term > beat.term;
     ctx.sometimes('pd.heartbeat-of-former-leader', isStale, beat.region.id);
     if (isStale) return false;
     return this.take(
@@ -52,17 +52,17 @@ export class RegionService {
    */
   onReportSplit(report: ReportSplit, ctx: ActorContext): void {
     for (const region of report.regions) {
-      const known = this.table.byId(region.id);
-      if (known !== null && sameEpoch(known.region.epoch, region.epoch)) continue;
-      const term = known?.term ?? 0;
+      const knownRow = this.table.byId(region.id);
+      if (knownRow !== null && sameEpoch(knownRow.region.epoch, region.epoch)) continue;
+      const term = knownRow?.term ?? 0;
       this.take(
         {
           region,
           leaderStore: report.leaderStore,
           term,
-          bytes: known?.bytes ?? 0,
-          keys: known?.keys ?? 0,
-          pending: known?.pending ?? [],
+          bytes: knownRow?.bytes ?? 0,
+          keys: knownRow?.keys ?? 0,
+          pending: knownRow?.pending ?? [],
         },
         ctx,
       );
@@ -94,9 +94,9 @@ export class RegionService {
   }
 
   private take(row: RegionRow, ctx: ActorContext): boolean {
-    const known = this.table.byId(row.region.id);
+    const knownRow = this.table.byId(row.region.id);
     if (this.table.upsert(row) === null) return false;
-    if (known === null || !sameEpoch(known.region.epoch, row.region.epoch)) {
+    if (knownRow === null || !sameEpoch(knownRow.region.epoch, row.region.epoch)) {
       const work: PdWork = { kind: 'pd.save-region', region: row.region };
       ctx.write(work, REGION_BYTES);
     }
@@ -110,7 +110,7 @@ function routeOf(row: RegionRow): RegionRoute {
 
 /** Returns the distinct stores in the routes, in order of appearance. */
 export function storesOf(routes: readonly RegionRoute[]): StoreId[] {
-  const found = new Set<StoreId>();
-  for (const route of routes) for (const peer of route.region.peers) found.add(peer.storeId);
-  return [...found];
+  const storeIds = new Set<StoreId>();
+  for (const route of routes) for (const peer of route.region.peers) storeIds.add(peer.storeId);
+  return [...storeIds];
 }

@@ -50,8 +50,10 @@ export function checkRules(row: RegionRow, info: ClusterInfo): Advice {
   // Do not cache the result while a store is full: it may have room later, and isolate a replica better.
   if (advice === null && full.length === 0) SATISFIED_FITS.add(fit);
   if (advice === null || !lacksStore(advice)) return advice ?? ['rest.nothing-wrong'];
-  const wanted = full.find((each) => !lacksStore(checkFit({ row, info, fit, stores: [...stores, each] })));
-  return wanted === undefined ? advice : ['rest.low-space', region.id, wanted.store];
+  const neededStore = full.find(
+    (each) => !lacksStore(checkFit({ row, info, fit, stores: [...stores, each] })),
+  );
+  return neededStore === undefined ? advice : ['rest.low-space', region.id, neededStore.store];
 }
 
 function lacksStore(advice: Advice | null): boolean {
@@ -65,13 +67,13 @@ function checkFit(check: Check): Advice | null {
   if (orphans !== null && (isProposal(orphans) || orphans[0] === 'rest.store-limit')) return orphans;
   // A rule that cannot be satisfied does not block the other rules.
   let reason: Advice | null = null;
-  for (const own of check.fit.fits) {
+  for (const ruleFit of check.fit.fits) {
     const advice =
-      checkLearners(check, own) ??
-      checkLost(check, own) ??
-      checkCount(check, own) ??
-      checkRoles(check, own) ??
-      checkIsolation(check, own);
+      checkLearners(check, ruleFit) ??
+      checkLost(check, ruleFit) ??
+      checkCount(check, ruleFit) ??
+      checkRoles(check, ruleFit) ??
+      checkIsolation(check, ruleFit);
     if (advice !== null && isProposal(advice)) return advice;
     reason ??= advice;
   }
@@ -166,15 +168,16 @@ function checkLost(check: Check, own: RuleFit<Member>): Advice | null {
   const { row, stores } = check;
   const down = own.replicas.find(({ state }) => state === 'down');
   // PD tries only the first such replica, and sorts those on live stores first (pd: pkg/schedule/placement/fit.go).
-  const lost =
+  const replicaToReplace =
     own.replicas.find(({ leaving, state }) => leaving && state === 'up') ??
     down ??
     own.replicas.find(({ leaving }) => leaving);
-  if (lost === undefined) return null;
-  const from = lost.store;
-  const what = lost === down ? 'operator.replace-down-replica' : 'operator.replace-offline-replica';
-  return onBest(check, storesToReplace(own, lost, stores), ({ store: to }) =>
-    removing(check, from, { type: 'move-peer', from, to }, [what, row.region.id, from, to]),
+  if (replicaToReplace === undefined) return null;
+  const from = replicaToReplace.store;
+  const statementKey =
+    replicaToReplace === down ? 'operator.replace-down-replica' : 'operator.replace-offline-replica';
+  return onBest(check, storesToReplace(own, replicaToReplace, stores), ({ store: to }) =>
+    removing(check, from, { type: 'move-peer', from, to }, [statementKey, row.region.id, from, to]),
   );
 }
 

@@ -165,9 +165,9 @@ export class Scheduler {
     world: OperatorContext,
     ctx: ActorContext,
   ): void {
-    const [step, ...then] = steps;
+    const [step, ...nextSteps] = steps;
     if (step === undefined) return;
-    const operator: Operator = { id, kind, origin, step, then, says };
+    const operator: Operator = { id, kind, origin, step, then: nextSteps, says };
     for (const region of occupied(operator)) {
       const lesser = this.table.of(region);
       if (lesser !== null) this.cancel(lesser, ['cancel.replaced', id], ctx);
@@ -199,13 +199,13 @@ export class Scheduler {
     let now = progress(operator, world.regions.table);
     while (now.state === 'finished') {
       const following: readonly Step[] = operator.then;
-      const [step, ...then] = following;
+      const [step, ...nextSteps] = following;
       const row = world.regions.table.byId(operator.origin.id);
       if (step === undefined || row === null) {
         this.finish(operator, ctx);
         return;
       }
-      operator = { ...operator, origin: row.region, step, then };
+      operator = { ...operator, origin: row.region, step, then: nextSteps };
       this.table.replace(operator);
       this.setStepTimeout(operator, world, ctx);
       now = progress(operator, world.regions.table);

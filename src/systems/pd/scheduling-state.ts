@@ -59,7 +59,7 @@ function withoutPeersOn(stores: readonly StoreId[], row: RegionRow): RegionRow {
 /** The inputs of schedulers and checkers: the configuration, and the statistics gathered from heartbeats. */
 export class SchedulingState {
   /** The configuration from the scenario, without changes made at run time. */
-  private readonly given: PdConfig;
+  private readonly initialConfig: PdConfig;
   private readonly splitBytes: number;
   readonly placement: Placement;
   schedule: Schedule;
@@ -75,7 +75,7 @@ export class SchedulingState {
 
   /** `splitBytes` is the stores' region-split-size, which real PD learns from them. */
   constructor(given: PdConfig, splitBytes: number, placement: Placement, schedule: Schedule | null = null) {
-    this.given = given;
+    this.initialConfig = given;
     this.splitBytes = splitBytes;
     this.placement = placement;
     this.schedule = schedule ?? { schedulers: given.schedulers, evicted: [], settings: {} };
@@ -83,7 +83,7 @@ export class SchedulingState {
   }
 
   get config(): PdConfig {
-    return { ...this.given, ...this.schedule.settings };
+    return { ...this.initialConfig, ...this.schedule.settings };
   }
 
   isOn(name: PdSchedulerName): boolean {
@@ -156,8 +156,8 @@ export class SchedulingState {
       return true;
     }
     const rows = world.regions.table.all();
-    const enough = (some: readonly RegionRow[]): boolean =>
-      some.filter(({ leaderStore }) => leaderStore !== 0).length >= COLLECT_FACTOR * some.length;
+    const enough = (regionRows: readonly RegionRow[]): boolean =>
+      regionRows.filter(({ leaderStore }) => leaderStore !== 0).length >= COLLECT_FACTOR * regionRows.length;
     const stores = records.filter(({ leaving }) => leaving === undefined);
     this.prepared =
       enough(rows) &&
@@ -197,18 +197,18 @@ export class SchedulingState {
   }
 
   private facts(records: readonly StoreRecord[], nowUs: number): ClusterInfo['stores'] {
-    const placed = records.filter(({ learners }) => learners !== true);
-    return this.storeStats.facts(placed, this.withoutLeaders, nowUs, this.config);
+    const placeableStores = records.filter(({ learners }) => learners !== true);
+    return this.storeStats.facts(placeableStores, this.withoutLeaders, nowUs, this.config);
   }
 
   info({ scheduler, records, world }: SchedulingContext, nowUs: number): ClusterInfo {
     const { config, flow, storeStats } = this;
-    const apart = learnerOnlyStores(records);
+    const learnerStores = learnerOnlyStores(records);
     const stores = this.facts(records, nowUs);
     const rows = world.regions.table.all();
     const leaving = stores.filter((each) => each.leaving).map(({ store }) => store);
     const { splitMergeIntervalUs } = config;
-    const fits = new Map<RegionRow, RegionFit<Member>>();
+    const fitsByRow = new Map<RegionRow, RegionFit<Member>>();
     const circumstances = JSON.stringify([stores, this.maxReplicas, this.schedule.settings.maxReplicas]);
     const record = (store: StoreId) => recordOf(store, records);
     let load: Load | undefined;
@@ -220,12 +220,12 @@ export class SchedulingState {
         return load;
       },
       fit: (row) => {
-        const fit = fits.get(row) ?? cachedFit(row, circumstances, () => fitOf(info, row));
-        fits.set(row, fit);
+        const fit = fitsByRow.get(row) ?? cachedFit(row, circumstances, () => fitOf(info, row));
+        fitsByRow.set(row, fit);
         return fit;
       },
       splitMib: Math.floor(this.splitBytes / MIB),
-      regions: apart.length === 0 ? rows : rows.map((row) => withoutPeersOn(apart, row)),
+      regions: learnerStores.length === 0 ? rows : rows.map((row) => withoutPeersOn(learnerStores, row)),
       operators: scheduler.operators(),
       flow: (region) => flow.of(region),
       busy: (region, priority) => scheduler.isBusy(region, priority),
@@ -251,7 +251,7 @@ export class SchedulingState {
   }
 
   clone(): SchedulingState {
-    const copy = new SchedulingState(this.given, this.splitBytes, this.placement, this.schedule);
+    const copy = new SchedulingState(this.initialConfig, this.splitBytes, this.placement, this.schedule);
     copy.storeStats = this.storeStats.clone();
     copy.flow = this.flow.clone();
     copy.splitUs = new Map(this.splitUs);
@@ -264,7 +264,7 @@ export class SchedulingState {
 
   /** Returns a new instance for the next PD leader, with the persisted configuration `kept` but no statistics. */
   restarted(kept: Schedule | null): SchedulingState {
-    const next = new SchedulingState(this.given, this.splitBytes, this.placement, kept);
+    const next = new SchedulingState(this.initialConfig, this.splitBytes, this.placement, kept);
     next.replicas = this.replicas;
     return next;
   }

@@ -8,7 +8,7 @@ import type { PdWork, StoreRecord } from './disk.ts';
 import type { RegisterStore } from './msg.ts';
 import type { RegionRow } from './operators.ts';
 
-const STORE_BYTES = 64;
+const STORE_RECORD_BYTES = 64;
 
 /** An immutable record of the progress in emptying an Offline store. */
 export interface OfflineProgress {
@@ -73,11 +73,25 @@ export class StoreRegistry {
     { store, process, zone, labels, disk, learners, address, again }: RegisterStore,
     ctx: ActorContext,
   ): void {
-    const known = this.records.get(store);
-    if (known?.failed === true) return;
-    if (known !== undefined && known.process === process && (again === true || known.zone === zone)) return;
+    const knownRecord = this.records.get(store);
+    if (knownRecord?.failed === true) return;
+    if (
+      knownRecord !== undefined &&
+      knownRecord.process === process &&
+      (again === true || knownRecord.zone === zone)
+    )
+      return;
     this.save(
-      { ...known, store, process, zone, labels, disk, address, ...(learners === true ? { learners } : {}) },
+      {
+        ...knownRecord,
+        store,
+        process,
+        zone,
+        labels,
+        disk,
+        address,
+        ...(learners === true ? { learners } : {}),
+      },
       ctx,
     );
   }
@@ -114,8 +128,8 @@ export class StoreRegistry {
     const record = this.records.get(store);
     if (record === undefined || record.leaving === 'tombstone') return;
     if ((record.leaving === 'offline') === leaving) return;
-    const { leaving: _, ...stays } = record;
-    this.save({ ...stays, isLifted: leaving, ...(leaving ? { leaving: 'offline' } : {}) }, ctx);
+    const { leaving: _, ...otherFields } = record;
+    this.save({ ...otherFields, isLifted: leaving, ...(leaving ? { leaving: 'offline' } : {}) }, ctx);
     ctx.trace({ kind: 'pd.store-state', pd: ctx.self, store, state: leaving ? 'Offline' : 'Up' });
   }
 
@@ -156,7 +170,7 @@ export class StoreRegistry {
     this.records.set(record.store, record);
     if (record.leaving !== 'offline') this.emptying.delete(record.store);
     const work: PdWork = { kind: 'pd.save-store', record };
-    ctx.write(work, STORE_BYTES);
+    ctx.write(work, STORE_RECORD_BYTES);
   }
 
   clone(): StoreRegistry {

@@ -51,8 +51,8 @@ type Entry = Pick<StoreRecord, 'store' | 'wasDown' | 'limits' | 'isLifted'>;
 /** Returns the time that a store limit takes to allow one more Region, in µs. */
 function regionUsOf(kind: LimitKind, { limits, isLifted }: Entry, config: PdConfig): number {
   if (kind === 'remove' && isLifted === true) return 0;
-  const own = kind === 'add' ? limits?.addPeer : limits?.removePeer;
-  return Math.floor(MINUTE_US / (own ?? config.storeLimitPerMinute));
+  const storeLimit = kind === 'add' ? limits?.addPeer : limits?.removePeer;
+  return Math.floor(MINUTE_US / (storeLimit ?? config.storeLimitPerMinute));
 }
 
 /**

@@ -176,8 +176,8 @@ function create(
   holes.forEach((hole, i) => {
     const storeId = hosts[i % hosts.length] ?? 0;
     // Real PD starts at version 1. Here, records of earlier Regions stay in PD's storage and would supersede that version.
-    const known = pd.regions.table.scan(hole.startKey, hole.endKey, Infinity);
-    const version = known.reduce((most, { region }) => Math.max(most, region.epoch.version), 0) + 1;
+    const knownRows = pd.regions.table.scan(hole.startKey, hole.endKey, Infinity);
+    const version = knownRows.reduce((highest, { region }) => Math.max(highest, region.epoch.version), 0) + 1;
     const region: Region = {
       ...{ id: ids[i]?.regionId ?? 0, ...hole, epoch: { confVer: 1, version } },
       peers: [{ id: ids[i]?.peerIds[0] ?? 0, storeId, role: 'voter' }],

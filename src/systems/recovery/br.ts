@@ -100,9 +100,14 @@ export abstract class Br<Options extends BrOptions, State extends BrState> exten
   /** Counts the rows, and sleeps as long as they take at the rate limit. */
   protected pace(rows: readonly ScannedRow[], context: CaptureContext): void {
     const { keys, bytes, sum } = this.state;
-    const more = bytesOfRows(rows);
-    this.state = { ...this.state, keys: keys + rows.length, bytes: bytes + more, sum: checksumOf(rows, sum) };
-    this.sleep(Math.ceil((more * US_PER_S) / this.options.bytesPerS), context);
+    const addedBytes = bytesOfRows(rows);
+    this.state = {
+      ...this.state,
+      keys: keys + rows.length,
+      bytes: bytes + addedBytes,
+      sum: checksumOf(rows, sum),
+    };
+    this.sleep(Math.ceil((addedBytes * US_PER_S) / this.options.bytesPerS), context);
   }
 
   protected finish(context: CaptureContext): void {

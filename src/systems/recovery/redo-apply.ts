@@ -143,10 +143,10 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
       return;
     }
     // Each owner logs the jobs that it finds pending, so a job may be in the log twice.
-    const once = new Map(jobs.map((job) => [job.version, job]));
+    const uniqueJobs = new Map(jobs.map((job) => [job.version, job]));
     this.update({
       rows: rowsToApply(rows, meta),
-      jobs: [...once.values()].toSorted((a, b) => a.ts - b.ts || a.version - b.version),
+      jobs: [...uniqueJobs.values()].toSorted((a, b) => a.ts - b.ts || a.version - b.version),
     });
     this.enter('apply-log', this.state.rows.length, context);
     this.writeNext(context);
@@ -252,7 +252,7 @@ export function rowsToApply(
   rows: readonly RedoRow[],
   { checkpointTs, resolvedTs }: RedoMeta,
 ): readonly RedoRow[] {
-  const wanted = rows.filter(({ commitTs }) => commitTs > checkpointTs && commitTs <= resolvedTs);
-  const once = new Map(wanted.map((row) => [`${row.commitTs} ${row.key}`, row]));
-  return [...once.values()].toSorted((a, b) => a.commitTs - b.commitTs || a.startTs - b.startTs);
+  const rowsInRange = rows.filter(({ commitTs }) => commitTs > checkpointTs && commitTs <= resolvedTs);
+  const uniqueRows = new Map(rowsInRange.map((row) => [`${row.commitTs} ${row.key}`, row]));
+  return [...uniqueRows.values()].toSorted((a, b) => a.commitTs - b.commitTs || a.startTs - b.startTs);
 }

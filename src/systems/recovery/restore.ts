@@ -74,14 +74,14 @@ export class Restore extends Br<BrOptions, RestoreState> {
       this.giveUp('refused', ['tool.no-backupmeta', this.storage], context);
       return;
     }
-    const found = JSON.parse(body) as BackupMeta;
+    const backupMeta = JSON.parse(body) as BackupMeta;
     const { startKey, endKey } = this.state.meta;
-    if (startKey < found.startKey || endKey > found.endKey) {
+    if (startKey < backupMeta.startKey || endKey > backupMeta.endKey) {
       this.giveUp('refused', ['tool.not-backed-up'], context);
       return;
     }
-    this.update({ meta: { ...found, startKey, endKey } });
-    this.enter('restore-files', found.files.length, context);
+    this.update({ meta: { ...backupMeta, startKey, endKey } });
+    this.enter('restore-files', backupMeta.files.length, context);
     this.readNext(context);
   }
 

@@ -54,12 +54,12 @@ export abstract class Rewind<Options extends RewindOptions, State extends Rewind
 > {
   /** `tso` is the secondary ts of the syncpoint to return to, or null for the newest syncpoint. */
   constructor(
-    private readonly way: 'undo' | 'flashback',
+    private readonly method: 'undo' | 'flashback',
     options: Options,
     state: State,
     private readonly tso: Ts | null,
   ) {
-    super(way, options, state);
+    super(method, options, state);
   }
 
   /** Handles PD's reply to the safe point request, and every later reply. */
@@ -83,7 +83,7 @@ export abstract class Rewind<Options extends RewindOptions, State extends Rewind
       context.ctx.trace({
         kind: 'recovery.began',
         process,
-        way: this.way,
+        way: this.method,
         changefeed,
         claimedTs: pair.primaryTs,
       });
@@ -103,7 +103,7 @@ export abstract class Rewind<Options extends RewindOptions, State extends Rewind
       {
         kind: 'recovery.ended',
         process: this.options.process,
-        way: this.way,
+        way: this.method,
         claimedTs: this.state.pair.primaryTs,
       },
       context,

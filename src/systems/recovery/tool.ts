@@ -61,7 +61,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
   batch = new Batch(0);
   /** True if the tool has exited, successfully or not. */
   hasExited = false;
-  private starts = 0;
+  private startCount = 0;
   private ids = IdSource.forIncarnation(0);
   private router = new Map<number, string>();
   private store = storeRequest(STORE_TRIES);
@@ -90,9 +90,9 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
   /* ---- Actor -------------------------------------------------------------------------------------- */
 
   start(ctx: ActorContext): void {
-    this.starts++;
-    ctx.sometimes('recovery.tool-restarted', this.starts > 1);
-    this.ids = IdSource.forIncarnation(this.starts, this.options.process);
+    this.startCount++;
+    ctx.sometimes('recovery.tool-restarted', this.startCount > 1);
+    this.ids = IdSource.forIncarnation(this.startCount, this.options.process);
     const context = this.context(ctx);
     this.begin(context);
     this.tick(context);
@@ -103,8 +103,9 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
   }
 
   timer(timer: Timer, ctx: ActorContext): void {
-    const due = timer as CaptureTimer;
-    if (!this.hasExited && due.incarnation === this.starts) this.onTimer(due, this.context(ctx));
+    const firedTimer = timer as CaptureTimer;
+    if (!this.hasExited && firedTimer.incarnation === this.startCount)
+      this.onTimer(firedTimer, this.context(ctx));
   }
 
   written(): void {}
@@ -123,7 +124,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
 
   afterCrash(): Actor {
     const next = this.successor();
-    next.starts = this.starts;
+    next.startCount = this.startCount;
     return next;
   }
 
@@ -223,11 +224,11 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
   }
 
   protected onTimer(timer: CaptureTimer, context: CaptureContext): void {
-    const due = timer.due as ClientTimer | SleptTimer | undefined;
+    const innerTimer = timer.due as ClientTimer | SleptTimer | undefined;
     if (timer.kind === 'ticdc.sink-tick') this.tick(context);
-    else if (due === undefined) this.onReply({ to: 'sleep' }, context);
-    else if (due.kind !== 'txn.slept') this.tikv.timer(due, this.host(context), context.ctx);
-    else if (due.request === this.batch.request)
+    else if (innerTimer === undefined) this.onReply({ to: 'sleep' }, context);
+    else if (innerTimer.kind !== 'txn.slept') this.tikv.timer(innerTimer, this.host(context), context.ctx);
+    else if (innerTimer.request === this.batch.request)
       transaction.onWake(this.batch, this.host(context), context.ctx);
   }
 
@@ -245,7 +246,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
     copy.tikv = this.tikv.clone();
     copy.batch = this.batch.clone();
     copy.hasExited = this.hasExited;
-    copy.starts = this.starts;
+    copy.startCount = this.startCount;
     copy.ids = this.ids.clone();
     copy.router = new Map(this.router);
     copy.store = this.store.clone();
@@ -259,7 +260,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
     const { process, pd, config, rules, safeIntervalFor } = this.options;
     const [first = ''] = pd;
     const env = {
-      ...{ process, config, rules, incarnation: this.starts, capture: `${process}#${this.starts}` },
+      ...{ process, config, rules, incarnation: this.startCount, capture: `${process}#${this.startCount}` },
       ...{ etcd: '', upstreamPd: first, upstreamPdMembers: pd, recoveryPd: first, safeIntervalFor },
     };
     return { ctx, env, ids: this.ids, router: this.router };

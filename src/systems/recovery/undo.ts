@@ -143,16 +143,19 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
   }
 
   protected override handleMessage(from: ProcessId, message: Message, context: CaptureContext): boolean {
-    const known = message as CdcEventBatch | CdcResolved | ScanRegionsResponse;
-    if (known.kind !== 'cdc.events' && known.kind !== 'cdc.resolved')
+    const typedMessage = message as CdcEventBatch | CdcResolved | ScanRegionsResponse;
+    if (typedMessage.kind !== 'cdc.events' && typedMessage.kind !== 'cdc.resolved')
       return (
         super.handleMessage(from, message, context) ||
         this.resolver.receive(from, message, this.subscriptions, context) ||
-        (known.kind === 'pd.scan-regions-response' && this.kvClient?.onScanRegions(known, context) === true)
+        (typedMessage.kind === 'pd.scan-regions-response' &&
+          this.kvClient?.onScanRegions(typedMessage, context) === true)
       );
-    this.flowControl.take(from, known.bytes, known.stream, context);
-    if (known.kind === 'cdc.events') this.kvClient?.onEvents(known, this.sorter, context);
-    else for (const request of known.requestIds) this.kvClient?.onResolved(request, known.ts, context);
+    this.flowControl.take(from, typedMessage.bytes, typedMessage.stream, context);
+    if (typedMessage.kind === 'cdc.events') this.kvClient?.onEvents(typedMessage, this.sorter, context);
+    else
+      for (const request of typedMessage.requestIds)
+        this.kvClient?.onResolved(request, typedMessage.ts, context);
     this.maybeInvert(context);
     return true;
   }

@@ -27,7 +27,8 @@ export function enqueued(queue: LockQueue, from: ProcessId, request: ExecuteTxn)
   const last: RowLocks = { from, request, rows: new Set(rowsOf(request)), state: 'waiting', blocks: [] };
   // A request that queues behind a waiter also waits for everything that blocks that waiter.
   const chain = [last];
-  for (const each of queue.toReversed()) if (chain.some((later) => conflict(each, later))) chain.push(each);
+  for (const each of queue.toReversed())
+    if (chain.some((laterLocks) => conflict(each, laterLocks))) chain.push(each);
   const marked = queue.map((each) =>
     chain.includes(each) ? { ...each, blocks: [...new Set([...each.blocks, changefeed])] } : each,
   );

@@ -35,13 +35,13 @@ export function afterStatements(
   statements: readonly SqlStatement[],
 ): Result<SqlTables, SqlError> {
   const after = new Map<string, SqlTable & { readonly rows: Map<string, SqlRow['cells']> }>();
-  for (const { does, table: name, columns: given, rows } of statements) {
+  for (const { does, table: name, columns: givenColumns, rows } of statements) {
     const before = tables.get(name);
     if (before === undefined) return fail('1146 (no such table)');
     const table = after.get(name) ?? { ...before, rows: new Map(before.rows) };
     after.set(name, table);
-    const places = table.columns.map((column) => given.indexOf(column.name));
-    if (does !== 'delete' && places.filter((place) => place >= 0).length < given.length)
+    const places = table.columns.map((column) => givenColumns.indexOf(column.name));
+    if (does !== 'delete' && places.filter((place) => place >= 0).length < givenColumns.length)
       return fail('1054 (unknown column)');
     for (const { id, cells } of rows) {
       const existing = table.rows.get(id);
@@ -61,18 +61,18 @@ export function afterStatements(
 
 /** Returns the error that the statements would cause, or null. It copies only the rows that they name. */
 export function errorOfStatements(tables: SqlTables, statements: readonly SqlStatement[]): SqlError | null {
-  const named = new Map<string, SqlTable & { readonly rows: Map<string, SqlRow['cells']> }>();
+  const tablesByName = new Map<string, SqlTable & { readonly rows: Map<string, SqlRow['cells']> }>();
   for (const { table: name, rows } of statements) {
-    const whole = tables.get(name);
-    if (whole === undefined) continue;
-    const part = named.get(name) ?? { ...whole, rows: new Map<string, SqlRow['cells']>() };
-    named.set(name, part);
+    const fullTable = tables.get(name);
+    if (fullTable === undefined) continue;
+    const part = tablesByName.get(name) ?? { ...fullTable, rows: new Map<string, SqlRow['cells']>() };
+    tablesByName.set(name, part);
     for (const { id } of rows) {
-      const cells = whole.rows.get(id);
+      const cells = fullTable.rows.get(id);
       if (cells !== undefined) part.rows.set(id, cells);
     }
   }
-  const after = afterStatements(named, statements);
+  const after = afterStatements(tablesByName, statements);
   return after.ok ? null : after.error;
 }
 

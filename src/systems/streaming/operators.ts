@@ -42,12 +42,12 @@ export class Operators {
     const column = this.plan.on?.[input];
     if (column === undefined) return changes.length;
     const other = this.table(input === 0 ? 'right' : 'left');
-    let left = pairs;
-    const over = changes.findIndex(({ row }) => {
-      left -= other.matches([row[column] ?? null]);
-      return left < 0;
+    let pairsLeft = pairs;
+    const overflowIndex = changes.findIndex(({ row }) => {
+      pairsLeft -= other.matches([row[column] ?? null]);
+      return pairsLeft < 0;
     });
-    return over < 0 ? changes.length : Math.max(1, over);
+    return overflowIndex < 0 ? changes.length : Math.max(1, overflowIndex);
   }
 
   /**
@@ -95,11 +95,11 @@ export class Operators {
     this.table(input === 0 ? 'left' : 'right').add(change);
     const matches = this.table(input === 0 ? 'right' : 'left').find([key]);
     const first = matches[0]?.row ?? [];
-    const joined = input === 0 ? [...change.row, ...first] : [...first, ...change.row];
+    const joinedRow = input === 0 ? [...change.row, ...first] : [...first, ...change.row];
     const offset = input === 0 ? change.row.length : 0;
     for (const { row, weight } of matches) {
-      for (let i = 0; i < row.length; i++) joined[offset + i] = row[i] ?? null;
-      consume(joined, weight * change.weight);
+      for (let i = 0; i < row.length; i++) joinedRow[offset + i] = row[i] ?? null;
+      consume(joinedRow, weight * change.weight);
     }
   }
 

@@ -7,9 +7,9 @@ import type { StoredView, Version } from './version.ts';
 export function groupsOf(views: readonly StoredView[], scope: CommitScope): StoredView[][] {
   let groups: StoredView[][] = [];
   for (const view of views) {
-    const own = groups.filter((group) => group.some((other) => belongTogether(other, view, scope)));
-    const merged = [...own.flat(), view].sort((a, b) => a.id - b.id);
-    groups = [...groups.filter((group) => !own.includes(group)), merged];
+    const relatedGroups = groups.filter((group) => group.some((other) => belongTogether(other, view, scope)));
+    const merged = [...relatedGroups.flat(), view].sort((a, b) => a.id - b.id);
+    groups = [...groups.filter((group) => !relatedGroups.includes(group)), merged];
   }
   return groups;
 }

@@ -90,9 +90,10 @@ export function readersOf({ name }: StoredView, { views }: Version): StoredView[
 
 /** Returns the named views and all views that depend on them. */
 export function withDependents(names: readonly ViewName[], { views }: Version): ViewName[] {
-  const found = new Set(names);
-  for (const { name, plan } of views) if (plan.inputs.some((input) => found.has(input))) found.add(name);
-  return [...found];
+  const reachedNames = new Set(names);
+  for (const { name, plan } of views)
+    if (plan.inputs.some((input) => reachedNames.has(input))) reachedNames.add(name);
+  return [...reachedNames];
 }
 
 /** Returns the epoch that a view has reached. For a new view before its first commit, that is the epoch of its snapshot. */
@@ -143,11 +144,11 @@ export function isOverloaded({ loadUs }: StoredView): boolean {
 /** Returns the progress of a view that is being created or is catching up. */
 export function progressOf(view: StoredView, version: Version): ViewHoldReason {
   const { name, lost, snapshotRows, history } = view;
-  const left = history.at(-1)?.left;
+  const backlog = history.at(-1)?.left;
   if (lost[0] !== undefined) return ['late.truncated', name, lost[0]];
-  if (isTable(view)) return ['late.topic', name, left ?? 0];
+  if (isTable(view)) return ['late.topic', name, backlog ?? 0];
   if (snapshotRows !== null)
-    return ['late.snapshot', name, snapshotRows - (left ?? snapshotRows), snapshotRows];
-  const behind = epochsBehind(view, version);
-  return isOverloaded(view) ? ['late.never', name, behind, view.loadUs] : ['late.log', name, behind];
+    return ['late.snapshot', name, snapshotRows - (backlog ?? snapshotRows), snapshotRows];
+  const lagEpochs = epochsBehind(view, version);
+  return isOverloaded(view) ? ['late.never', name, lagEpochs, view.loadUs] : ['late.log', name, lagEpochs];
 }

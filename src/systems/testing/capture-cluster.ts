@@ -300,8 +300,8 @@ export function captureCluster(
   for (const letter of ['a', 'b', 'c'].slice(0, options.captures ?? 2)) {
     const id = `capture-${letter}`;
     const rules = options.rules ?? ALL_RULES_ON;
-    const known = { etcd: 'etcd-1', upstreamPd: 'pd-1', recoveryPd: 'r-pd-1', changefeeds };
-    add(id, 'capture', new CaptureActor({ process: id, zone: 'az-1', config, rules, ...known }));
+    const sharedOptions = { etcd: 'etcd-1', upstreamPd: 'pd-1', recoveryPd: 'r-pd-1', changefeeds };
+    add(id, 'capture', new CaptureActor({ process: id, zone: 'az-1', config, rules, ...sharedOptions }));
   }
   return { bench: new Bench(world), world, pd, store, recovery };
 }

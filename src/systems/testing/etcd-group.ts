@@ -68,7 +68,7 @@ export class EtcdTestClient implements Actor {
   isSending = true;
   private readonly members: EtcdMembers;
   private readonly rng: Rng;
-  private readonly known = new Map<string, number>();
+  private readonly knownRevisions = new Map<string, number>();
   private revision = 0;
   private id = 0;
   private watch = 0;
@@ -143,15 +143,17 @@ export class EtcdTestClient implements Actor {
     if (this.lease === 0) return { kind: 'etcd.grant', bytes: 16, id, ttlUs: 1_000_000 };
     if (dice === 0) return { kind: 'etcd.keep-alive', bytes: 16, id, lease: this.lease };
     if (dice < 4) return { kind: 'etcd.range', bytes: 16, id, key: '', prefix: true };
-    const compares: EtcdCompare[] = [{ target: 'mod', key, op: '=', revision: this.known.get(key) ?? 0 }];
+    const compares: EtcdCompare[] = [
+      { target: 'mod', key, op: '=', revision: this.knownRevisions.get(key) ?? 0 },
+    ];
     const put = {
       type: 'put',
       key,
       value: `${this.process}/${id}`,
       lease: dice === 4 ? this.lease : 0,
     } as const;
-    const look = { type: 'range', key, prefix: false } as const;
-    return { kind: 'etcd.txn', bytes: 64, id, compares, success: [put, look], failure: [look] };
+    const readOp = { type: 'range', key, prefix: false } as const;
+    return { kind: 'etcd.txn', bytes: 64, id, compares, success: [put, readOp], failure: [readOp] };
   }
 
   private ask(request: EtcdRequest, ctx: ActorContext): void {
@@ -160,7 +162,7 @@ export class EtcdTestClient implements Actor {
   }
 
   private learn(kvs: readonly EtcdKeyValue[]): void {
-    for (const { key, modRevision } of kvs) this.known.set(key, modRevision);
+    for (const { key, modRevision } of kvs) this.knownRevisions.set(key, modRevision);
   }
 
   private onLost(ctx: ActorContext): void {

@@ -43,12 +43,12 @@ export class FakeContext implements ActorContext {
   }
 
   rng(stream: string): Rng {
-    let found = this.streams.get(stream);
-    if (found === undefined) {
-      found = this.root.fork(stream);
-      this.streams.set(stream, found);
+    let streamRng = this.streams.get(stream);
+    if (streamRng === undefined) {
+      streamRng = this.root.fork(stream);
+      this.streams.set(stream, streamRng);
     }
-    return found;
+    return streamRng;
   }
 
   send(to: ProcessId, message: Message): void {

@@ -222,18 +222,18 @@ export class MiniCluster {
 
   /** Returns the store that has a Region's leader, or 0 if there is none. */
   leaderOf(region: number): number {
-    let found = 0;
+    let leaderStore = 0;
     let term = 0;
     for (const process of this.world.allProcesses()) {
       if (process.kind !== 'store' || process.health !== 'up') continue;
-      for (const led of (process.actor as StoreActor).status(this.world.now).regions) {
-        if (led.region.id === region && led.leader && led.term > term) {
-          found = Number(process.id.slice('store-'.length));
-          term = led.term;
+      for (const replica of (process.actor as StoreActor).status(this.world.now).regions) {
+        if (replica.region.id === region && replica.leader && replica.term > term) {
+          leaderStore = Number(process.id.slice('store-'.length));
+          term = replica.term;
         }
       }
     }
-    return found;
+    return leaderStore;
   }
 
   regionOn(store: number, region: number): Region | null {

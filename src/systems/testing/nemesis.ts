@@ -80,9 +80,9 @@ export function runNemesis(seed: number, options: MiniOptions = {}, changesRepli
 
 /** Returns a random replica change: a move or an addition to a store without a replica, or a removal if every store has one. */
 function changeOfPeers(region: Region, stores: number, rng: Rng): Order | null {
-  const taken = region.peers.map((peer) => peer.storeId);
-  const free = Array.from({ length: stores }, (_, i) => i + 1).filter((store) => !taken.includes(store));
-  const from = taken[rng.below(taken.length)];
+  const usedStores = region.peers.map((peer) => peer.storeId);
+  const free = Array.from({ length: stores }, (_, i) => i + 1).filter((store) => !usedStores.includes(store));
+  const from = usedStores[rng.below(usedStores.length)];
   const to = free[rng.below(Math.max(1, free.length))];
   if (from === undefined) return null;
   if (to === undefined) return { type: 'remove-peer', store: from };

@@ -214,11 +214,11 @@ export class Agent {
   private allow(table: Table, context: CaptureContext): void {
     const { puller, ddl } = this;
     if (puller !== null) {
-      const own = ddl.tables.find((each) => each.table === table.span.table)?.ts ?? TS_MAX;
+      const tableBarrierTs = ddl.tables.find((each) => each.table === table.span.table)?.ts ?? TS_MAX;
       table.follow({
         catalogue: puller.catalogue,
         resolved: puller.resolved,
-        barrier: minTs(ddl.global, own),
+        barrier: minTs(ddl.global, tableBarrierTs),
       });
     }
     table.allow(this.barrier, this.durable, context);
@@ -243,7 +243,7 @@ export class Agent {
     }
     if (table === undefined) {
       const key = `${this.changefeed}/${span.id}#${context.ids.next()}`;
-      const fresh = new Table(
+      const newTable = new Table(
         key,
         this.changefeed,
         span,
@@ -251,9 +251,9 @@ export class Agent {
         this.spec,
         context.ctx.monotonicUs(),
       );
-      this.tablesBySpan.set(span.id, fresh);
-      this.allow(fresh, context);
-      fresh.start(context);
+      this.tablesBySpan.set(span.id, newTable);
+      this.allow(newTable, context);
+      newTable.start(context);
       return false;
     }
     if (table.state === 'Preparing') return false;

@@ -23,13 +23,13 @@ export interface Member {
  * cdc/scheduler/internal/v3/member).
  */
 export class CaptureManager {
-  private known = new Map<CaptureId, Member>();
+  private knownMembers = new Map<CaptureId, Member>();
   private drained = new Set<CaptureId>();
   /** The captures whose lease has ended but whose writes may still be in flight, with the time at which the owner noticed. */
-  private lost = new Map<CaptureId, number>();
+  private lostCaptures = new Map<CaptureId, number>();
 
   get members(): ReadonlyMap<CaptureId, Member> {
-    return this.known;
+    return this.knownMembers;
   }
 
   get draining(): ReadonlySet<CaptureId> {
@@ -38,63 +38,63 @@ export class CaptureManager {
 
   /** True if there is at least one capture, and every capture has reported its tables. */
   get haveReported(): boolean {
-    return this.known.size > 0 && [...this.known.values()].every(({ epoch }) => epoch !== 0);
+    return this.knownMembers.size > 0 && [...this.knownMembers.values()].every(({ epoch }) => epoch !== 0);
   }
 
   /** Updates the members from the captures that etcd lists, and returns the new ones. */
   follow(alive: readonly CaptureRecord[], nowUs: number, context: CaptureContext): readonly CaptureId[] {
     const newcomers: CaptureId[] = [];
     for (const { capture, process } of alive) {
-      if (this.known.has(capture)) continue;
-      this.known.set(capture, { process, epoch: 0, tables: [], lastResponseAtUs: nowUs });
+      if (this.knownMembers.has(capture)) continue;
+      this.knownMembers.set(capture, { process, epoch: 0, tables: [], lastResponseAtUs: nowUs });
       newcomers.push(capture);
     }
-    for (const capture of [...this.known.keys()]) {
+    for (const capture of [...this.knownMembers.keys()]) {
       if (alive.some((record) => record.capture === capture)) continue;
       if (this.isInGracePeriod(capture, nowUs, context)) continue;
-      this.known.delete(capture);
-      this.lost.delete(capture);
+      this.knownMembers.delete(capture);
+      this.lostCaptures.delete(capture);
       this.drained.delete(capture);
     }
     return newcomers;
   }
 
   onHeartbeatResponse({ capture, processorEpoch, tables, drained }: HeartbeatResponse, nowUs: number): void {
-    const member = this.known.get(capture);
+    const member = this.knownMembers.get(capture);
     if (member === undefined) return;
-    this.known.set(capture, { ...member, epoch: processorEpoch, tables, lastResponseAtUs: nowUs });
+    this.knownMembers.set(capture, { ...member, epoch: processorEpoch, tables, lastResponseAtUs: nowUs });
     if (drained === true) this.drained.add(capture);
   }
 
   /** Returns the captures that may be assigned spans. */
   ready(): readonly CaptureId[] {
-    const able = [...this.known]
-      .filter(([capture, member]) => member.epoch !== 0 && !this.lost.has(capture))
+    const able = [...this.knownMembers]
+      .filter(([capture, member]) => member.epoch !== 0 && !this.lostCaptures.has(capture))
       .map(([capture]) => capture);
-    const staying = able.filter((capture) => !this.drained.has(capture));
+    const undrainedCaptures = able.filter((capture) => !this.drained.has(capture));
     // If a scenario drains every capture, the drained ones keep taking spans, because the spans must run somewhere.
-    return staying.length === 0 ? able : staying;
+    return undrainedCaptures.length === 0 ? able : undrainedCaptures;
   }
 
   /** Returns each capture's last report of a span. */
   reportsOf(span: string): readonly { readonly capture: CaptureId; readonly report: TableStatus }[] {
-    return [...this.known].flatMap(([capture, { tables }]) =>
+    return [...this.knownMembers].flatMap(([capture, { tables }]) =>
       tables.filter((table) => table.span === span).map((report) => ({ capture, report })),
     );
   }
 
   /** Returns why a capture's state is unknown (it is gone or silent), or null while it responds. */
   whyUnresponsive(capture: CaptureId, nowUs: number): ResolvedTsHoldReason | null {
-    if (this.lost.has(capture)) return ['held.capture-gone', capture];
-    const silentUs = nowUs - (this.known.get(capture)?.lastResponseAtUs ?? nowUs);
+    if (this.lostCaptures.has(capture)) return ['held.capture-gone', capture];
+    const silentUs = nowUs - (this.knownMembers.get(capture)?.lastResponseAtUs ?? nowUs);
     return silentUs > SILENT_US ? ['held.capture-silent', capture, silentUs] : null;
   }
 
   clone(): CaptureManager {
     const copy = new CaptureManager();
-    copy.known = new Map(this.known);
+    copy.knownMembers = new Map(this.knownMembers);
     copy.drained = new Set(this.drained);
-    copy.lost = new Map(this.lost);
+    copy.lostCaptures = new Map(this.lostCaptures);
     return copy;
   }
 
@@ -105,8 +105,8 @@ export class CaptureManager {
   private isInGracePeriod(capture: CaptureId, nowUs: number, context: CaptureContext): boolean {
     const { sessionTtlUs, captureRemoveTtlUs, fence } = context.env.config.ticdc;
     const fenced = extraRuleOn(context.env.rules, R_FENCE) && fence === 'leaseWait';
-    const since = this.lost.get(capture) ?? nowUs;
-    this.lost.set(capture, since);
+    const since = this.lostCaptures.get(capture) ?? nowUs;
+    this.lostCaptures.set(capture, since);
     return nowUs - since < Math.max(captureRemoveTtlUs, fenced ? sessionTtlUs : 0);
   }
 }

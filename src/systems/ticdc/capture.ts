@@ -79,39 +79,39 @@ export class CaptureActor implements Actor {
 
   receive(from: ProcessId, message: Message, ctx: ActorContext): void {
     const context = this.context(ctx);
-    const known = message as EtcdResponse | PdMessage | TikvMessage | TicdcMessage;
-    switch (known.kind) {
+    const typedMessage = message as EtcdResponse | PdMessage | TikvMessage | TicdcMessage;
+    switch (typedMessage.kind) {
       case 'cdc.events':
       case 'cdc.resolved':
-        if (!this.backpressure.holds(from, known, (id) => this.processor.hasRoom(id, context)))
-          this.consume(from, known, context);
+        if (!this.backpressure.holds(from, typedMessage, (id) => this.processor.hasRoom(id, context)))
+          this.consume(from, typedMessage, context);
         return;
       case 'pd.scan-regions-response':
-        if (this.owner?.answer(from, known, context) !== true)
-          this.processor.onScanRegions(from, known, context);
+        if (this.owner?.answer(from, typedMessage, context) !== true)
+          this.processor.onScanRegions(from, typedMessage, context);
         return;
       case 'pd.tso-response':
-        if (this.owner?.answer(from, known, context) === true) return;
-        this.processor.receive(from, known, context);
+        if (this.owner?.answer(from, typedMessage, context) === true) return;
+        this.processor.receive(from, typedMessage, context);
         if (!this.env.upstreamPdMembers.includes(from)) return;
-        this.owner?.onTso(known);
-        if (known.error !== null) this.onPdLost('', context);
+        this.owner?.onTso(typedMessage);
+        if (typedMessage.error !== null) this.onPdLost('', context);
         return;
       case 'pd.update-safe-point-response':
-        this.owner?.onSafePoint(known, this.mirror, this.etcd, context);
+        this.owner?.onSafePoint(typedMessage, this.mirror, this.etcd, context);
         return;
       case 'pd.not-leader':
-        this.owner?.answer(from, known, context);
-        this.processor.receive(from, known, context);
-        if (from === this.env.upstreamPd) this.onPdLost(known.leader, context);
+        this.owner?.answer(from, typedMessage, context);
+        this.processor.receive(from, typedMessage, context);
+        if (from === this.env.upstreamPd) this.onPdLost(typedMessage.leader, context);
         return;
       case 'ticdc.heartbeat':
       case 'ticdc.dispatch-table':
-        this.processor.onOrder(from, known);
+        this.processor.onOrder(from, typedMessage);
         return;
       case 'ticdc.heartbeat-response':
       case 'ticdc.dispatch-table-response':
-        this.owner?.receive(known);
+        this.owner?.receive(typedMessage);
         return;
       case 'ticdc.create-changefeed':
       case 'ticdc.resign-owner':
@@ -119,12 +119,13 @@ export class CaptureActor implements Actor {
       case 'ticdc.set-changefeed':
       case 'ticdc.update-changefeed':
       case 'ticdc.drain-capture':
-        this.onConsole(known, context);
+        this.onConsole(typedMessage, context);
         return;
       default:
-        if (!known.kind.startsWith('etcd.')) {
-          if (this.owner?.answer(from, known, context) !== true) this.processor.receive(from, known, context);
-        } else if (from === this.env.etcd) this.onEtcd(known as EtcdResponse, context);
+        if (!typedMessage.kind.startsWith('etcd.')) {
+          if (this.owner?.answer(from, typedMessage, context) !== true)
+            this.processor.receive(from, typedMessage, context);
+        } else if (from === this.env.etcd) this.onEtcd(typedMessage as EtcdResponse, context);
     }
   }
 
@@ -205,10 +206,10 @@ export class CaptureActor implements Actor {
     this.owner?.onPdDisconnected();
     this.pd.follow(leader);
     if (this.pd.current === this.env.upstreamPd) return;
-    const left = this.env.upstreamPd;
+    const previousPd = this.env.upstreamPd;
     this.env = { ...this.env, upstreamPd: this.pd.current };
     this.processor.onPdChanged({ ...context, env: this.env });
-    this.peerRetryAtUs.delete(left);
+    this.peerRetryAtUs.delete(previousPd);
   }
 
   clone(): CaptureActor {
@@ -340,8 +341,9 @@ export class CaptureActor implements Actor {
 
   /** Checks whether the session is lost. If so, the capture ends all its work and restarts with a new id. */
   private maybeLost(context: CaptureContext): void {
-    const gone = this.session.live && this.mirror.revision > 0 && !this.mirror.hasCapture(this.env.capture);
-    if (gone || this.session.expired(context.ctx.monotonicUs())) this.becomeLost(context);
+    const isUnregistered =
+      this.session.live && this.mirror.revision > 0 && !this.mirror.hasCapture(this.env.capture);
+    if (isUnregistered || this.session.expired(context.ctx.monotonicUs())) this.becomeLost(context);
   }
 
   private becomeLost(context: CaptureContext): void {

@@ -141,10 +141,10 @@ export class Coordinator {
     const refusal = this.log?.failure ?? this.ddl?.log?.failure ?? null;
     if (refusal !== null) this.failureNow = ['feed.sink-failed', context.env.capture, refusal];
     const out = this.dispatchMessages(revision);
-    const due = nowUs >= this.heartbeatAtUs + context.env.config.ticdc.heartbeatUs;
-    if (due) this.heartbeatAtUs = nowUs;
+    const isHeartbeatDue = nowUs >= this.heartbeatAtUs + context.env.config.ticdc.heartbeatUs;
+    if (isHeartbeatDue) this.heartbeatAtUs = nowUs;
     for (const [capture, { process }] of this.captures.members) {
-      if (due || newcomers.includes(capture))
+      if (isHeartbeatDue || newcomers.includes(capture))
         out.push({ to: process, message: this.heartbeat(capture, context) });
     }
     return out;

@@ -15,7 +15,7 @@ const CREATE_AGAIN_US = 1_000_000;
 export class Creation {
   private createAtUs = 0;
 
-  constructor(private wanted: readonly ChangefeedSpec[]) {}
+  constructor(private pendingSpecs: readonly ChangefeedSpec[]) {}
 
   /** Returns a tracker for the configured changefeeds that exist from the start of the run. */
   static fromConfigured(changefeeds: readonly ConfiguredChangefeed[]): Creation {
@@ -27,22 +27,22 @@ export class Creation {
   }
 
   wants(id: ChangefeedSpec['id']): boolean {
-    return this.wanted.some((spec) => spec.id === id);
+    return this.pendingSpecs.some((spec) => spec.id === id);
   }
 
   want(spec: ChangefeedSpec): void {
     if (this.wants(spec.id)) return;
-    this.wanted = [...this.wanted, spec];
+    this.pendingSpecs = [...this.pendingSpecs, spec];
     this.createAtUs = 0;
   }
 
   /** Writes the info key of each requested changefeed that is not in etcd yet. */
   tick(mirror: Mirror, etcd: EtcdClient, context: CaptureContext): void {
     const nowUs = context.ctx.monotonicUs();
-    this.wanted = this.wanted.filter((spec) => !mirror.has(infoKey(spec.id)));
-    if (this.wanted.length === 0 || nowUs < this.createAtUs) return;
+    this.pendingSpecs = this.pendingSpecs.filter((spec) => !mirror.has(infoKey(spec.id)));
+    if (this.pendingSpecs.length === 0 || nowUs < this.createAtUs) return;
     this.createAtUs = nowUs + CREATE_AGAIN_US;
-    for (const spec of this.wanted) {
+    for (const spec of this.pendingSpecs) {
       const key = infoKey(spec.id);
       const absent = { target: 'create', key, op: '=', revision: 0 } as const;
       etcd.txn(
@@ -56,11 +56,13 @@ export class Creation {
 
   /** Keeps only the `configured` changefeeds that were never seen in etcd, so that a restart does not recreate a removed one. */
   afterCrash(configured: readonly ConfiguredChangefeed[]): Creation {
-    return Creation.fromConfigured(configured.filter(({ id }) => this.wanted.some((spec) => spec.id === id)));
+    return Creation.fromConfigured(
+      configured.filter(({ id }) => this.pendingSpecs.some((spec) => spec.id === id)),
+    );
   }
 
   clone(): Creation {
-    const copy = new Creation(this.wanted);
+    const copy = new Creation(this.pendingSpecs);
     copy.createAtUs = this.createAtUs;
     return copy;
   }

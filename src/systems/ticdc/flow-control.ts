@@ -12,19 +12,19 @@ interface ConsumedBytes {
  * HTTP/2 does. A stalled capture sends no updates, so the store stops sending.
  */
 export class StreamFlowControl {
-  private taken = new Map<string, ConsumedBytes>();
+  private consumedByStream = new Map<string, ConsumedBytes>();
 
   /** Counts consumed bytes. `stream` is the changefeed if it has a dedicated stream, or undefined for the shared stream. */
   take(from: ProcessId, bytes: number, stream: ChangefeedId | undefined, context: CaptureContext): void {
     const name = stream === undefined ? from : `${from}/${stream}`;
-    const taken = (this.taken.get(name)?.bytes ?? 0) + bytes;
-    if (taken * 2 < context.env.config.cdc.streamWindowBytes) {
-      this.taken.set(name, { from, bytes: taken });
+    const consumedBytes = (this.consumedByStream.get(name)?.bytes ?? 0) + bytes;
+    if (consumedBytes * 2 < context.env.config.cdc.streamWindowBytes) {
+      this.consumedByStream.set(name, { from, bytes: consumedBytes });
       return;
     }
-    this.taken.delete(name);
+    this.consumedByStream.delete(name);
     const update: CdcWindowUpdate = {
-      ...{ kind: 'cdc.window-update', bytes: 13, consumed: taken },
+      ...{ kind: 'cdc.window-update', bytes: 13, consumed: consumedBytes },
       ...(stream === undefined ? {} : { stream }),
     };
     context.ctx.send(from, update);
@@ -32,12 +32,13 @@ export class StreamFlowControl {
 
   /** Clears the counts of a store whose streams broke. New streams start with a full window. */
   reset(from: ProcessId): void {
-    for (const [name, taken] of this.taken) if (taken.from === from) this.taken.delete(name);
+    for (const [name, consumed] of this.consumedByStream)
+      if (consumed.from === from) this.consumedByStream.delete(name);
   }
 
   clone(): StreamFlowControl {
     const copy = new StreamFlowControl();
-    copy.taken = new Map(this.taken);
+    copy.consumedByStream = new Map(this.consumedByStream);
     return copy;
   }
 }

@@ -172,9 +172,9 @@ export class SpanFrontier {
   }
 
   private swap(a: Node, b: Node): void {
-    const found = a.heapIndex;
+    const oldIndex = a.heapIndex;
     a.heapIndex = b.heapIndex;
-    b.heapIndex = found;
+    b.heapIndex = oldIndex;
     this.heap[a.heapIndex] = a;
     this.heap[b.heapIndex] = b;
   }

@@ -19,12 +19,12 @@ export class Gaps {
 
   rows(subscriptions: Iterable<Subscription>): readonly SubscriptionGap[] {
     if (this.list.length === 0) return [];
-    const shown = this.clone();
+    const visibleGaps = this.clone();
     for (const { lock, initialized } of subscriptions)
-      shown.replace(lock, (inside) =>
+      visibleGaps.replace(lock, (inside) =>
         initialized ? [] : inside.map((gap) => ({ ...gap, state: 'scanning' })),
       );
-    return shown.list;
+    return visibleGaps.list;
   }
 
   clone(): Gaps {
@@ -37,16 +37,18 @@ export class Gaps {
     const { startKey, endKey } = range;
     const from = 1 + lastIndexWhere(this.list, (gap) => gap.endKey !== '' && gap.endKey <= startKey);
     const to = 1 + lastIndexWhere(this.list, (gap) => gap.startKey < startKey || rangesOverlap(gap, range));
-    const met = this.list.slice(from, to);
-    const before = met.filter((gap) => gap.startKey < startKey).map((gap) => ({ ...gap, endKey: startKey }));
-    const after = met
+    const overlappingGaps = this.list.slice(from, to);
+    const before = overlappingGaps
+      .filter((gap) => gap.startKey < startKey)
+      .map((gap) => ({ ...gap, endKey: startKey }));
+    const after = overlappingGaps
       .filter((gap) => smallerEnd(gap.endKey, endKey) !== gap.endKey)
       .map((gap) => ({ ...gap, startKey: endKey }));
-    const inside = met.map((gap) => ({
+    const inside = overlappingGaps.map((gap) => ({
       ...gap,
       startKey: gap.startKey > startKey ? gap.startKey : startKey,
       endKey: smallerEnd(gap.endKey, endKey),
     }));
-    this.list.splice(from, met.length, ...before, ...by(inside), ...after);
+    this.list.splice(from, overlappingGaps.length, ...before, ...by(inside), ...after);
   }
 }

@@ -45,7 +45,7 @@ interface Ensure extends Ensured {
  */
 export class GcManager {
   private updateAtUs = 0;
-  private asked = { id: 0, ts: TS_ZERO };
+  private lastRequest = { id: 0, ts: TS_ZERO };
   private blocksGc = false;
   private safePoint = TS_ZERO;
   private ensures = new Map<ChangefeedId, Ensure>();
@@ -57,16 +57,20 @@ export class GcManager {
    */
   ensure(changefeed: ChangefeedId, reason: EnsureReason, start: Ts, context: CaptureContext): Ensured {
     if (!ruleOn(context.env.rules, R_GC_SAFEPOINT)) return { start, answered: true, lost: null };
-    const known = this.ensures.get(changefeed);
+    const existingEnsure = this.ensures.get(changefeed);
     const sentAtUs = context.ctx.monotonicUs();
-    if (known !== undefined) {
-      if (known.answered) return known;
-      if (known.id !== 0 && sentAtUs - known.sentAtUs < pdTimeoutUs(context.env.config.client)) return known;
+    if (existingEnsure !== undefined) {
+      if (existingEnsure.answered) return existingEnsure;
+      if (
+        existingEnsure.id !== 0 &&
+        sentAtUs - existingEnsure.sentAtUs < pdTimeoutUs(context.env.config.client)
+      )
+        return existingEnsure;
     }
     const id = context.ids.next();
     const service = serviceOf(reason, changefeed);
     const ensure: Ensure = {
-      ...{ start: known?.start ?? start, answered: false, lost: null },
+      ...{ start: existingEnsure?.start ?? start, answered: false, lost: null },
       ...{ service, id, sentAtUs },
     };
     this.ensures.set(changefeed, ensure);
@@ -76,10 +80,10 @@ export class GcManager {
 
   /** Schedules the release of a changefeed's own safe point once it runs or has failed. The shared safe point is updated first. */
   releaseOwnSafePoint(changefeed: ChangefeedId): void {
-    const known = this.ensures.get(changefeed);
-    if (known === undefined) return;
+    const existingEnsure = this.ensures.get(changefeed);
+    if (existingEnsure === undefined) return;
     this.ensures.delete(changefeed);
-    this.toRelease = [...this.toRelease, known.service];
+    this.toRelease = [...this.toRelease, existingEnsure.service];
     this.updateAtUs = 0;
   }
 
@@ -92,23 +96,23 @@ export class GcManager {
     const { gcTtlUs, gcUpdateUs } = context.env.config.ticdc;
     this.updateAtUs = nowUs + gcUpdateUs;
     // Without any changefeed, the safe point is TS_MAX, which holds nothing back.
-    this.asked = { id: context.ids.next(), ts: before(oldest) };
-    this.ask(SERVICE, oldest, gcTtlUs, this.asked.id, context);
+    this.lastRequest = { id: context.ids.next(), ts: before(oldest) };
+    this.ask(SERVICE, oldest, gcTtlUs, this.lastRequest.id, context);
     for (const service of this.toRelease) this.ask(service, TS_ZERO, 0, context.ids.next(), context);
     this.toRelease = [];
   }
 
   /** Handles PD's response. Returns the changefeed whose own safe point it is about, or null for any other response. */
   onAnswer({ id, min, refused }: UpdateSafePointResponse): ChangefeedId | null {
-    if (id === this.asked.id) {
+    if (id === this.lastRequest.id) {
       this.safePoint = min;
-      this.blocksGc = min === this.asked.ts;
+      this.blocksGc = min === this.lastRequest.ts;
       return null;
     }
     for (const [changefeed, ensure] of this.ensures) {
       if (ensure.id !== id) continue;
-      const lost: Ensured['lost'] = refused ? ['feed.start-collected', ensure.start, min] : null;
-      this.ensures.set(changefeed, { ...ensure, answered: true, lost });
+      const lostReason: Ensured['lost'] = refused ? ['feed.start-collected', ensure.start, min] : null;
+      this.ensures.set(changefeed, { ...ensure, answered: true, lost: lostReason });
       return changefeed;
     }
     return null;
@@ -134,7 +138,7 @@ export class GcManager {
   clone(): GcManager {
     const copy = new GcManager();
     copy.updateAtUs = this.updateAtUs;
-    copy.asked = this.asked;
+    copy.lastRequest = this.lastRequest;
     copy.blocksGc = this.blocksGc;
     copy.safePoint = this.safePoint;
     copy.ensures = new Map(this.ensures);

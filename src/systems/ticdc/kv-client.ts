@@ -112,8 +112,8 @@ export class KvClient {
     const { endKey } = scan.range;
     let cursor = scan.range.startKey;
     for (const { region, leaderStore } of message.routes) {
-      const rest = { startKey: cursor, endKey };
-      if (!rangesOverlap(region, rest)) continue;
+      const remainingRange = { startKey: cursor, endKey };
+      if (!rangesOverlap(region, remainingRange)) continue;
       // Skipping a gap in PD's response would lose changes, so ask again from the gap.
       if (region.startKey > cursor) break;
       const range = { startKey: cursor, endKey: smallerEnd(region.endKey, endKey) };
@@ -149,9 +149,9 @@ export class KvClient {
       subscription.initialized = true;
       this.unsubscribed.close(subscription.lock);
       subscription.advancedAtUs = context.ctx.monotonicUs();
-      const early = subscription.matcher.takeEarly();
-      context.ctx.sometimes('ticdc.commit-before-its-prewrite', early.length > 0, message.region);
-      for (const row of early) sorter.push(row, rules);
+      const earlyRows = subscription.matcher.takeEarly();
+      context.ctx.sometimes('ticdc.commit-before-its-prewrite', earlyRows.length > 0, message.region);
+      for (const row of earlyRows) sorter.push(row, rules);
     }
     if (message.error !== null) this.onError(subscription, message.error, context);
   }

@@ -22,7 +22,7 @@ const EPOCHS_PER_GENERATION = 1_000_000;
  */
 export class Lifecycle {
   private firstSeenUs = new Map<ChangefeedId, number>();
-  private wanted = new Map<ChangefeedId, SetChangefeed>();
+  private pendingOrders = new Map<ChangefeedId, SetChangefeed>();
   private updates = new Map<ChangefeedId, UpdateChangefeed['change']>();
 
   constructor(
@@ -35,7 +35,7 @@ export class Lifecycle {
    * Queues a request to stop, resume or remove a changefeed. A later tick carries it out, unless the changefeed is already in that state.
    */
   setChangefeed(order: SetChangefeed): void {
-    this.wanted.set(order.changefeed, order);
+    this.pendingOrders.set(order.changefeed, order);
   }
 
   updateChangefeed({ changefeed, change }: UpdateChangefeed): void {
@@ -45,7 +45,7 @@ export class Lifecycle {
   /** Returns the first status of a new changefeed, or null while it waits for PD. */
   first(spec: ChangefeedSpec, context: CaptureContext): StatusWrite | null {
     // A queued removal may have been for an earlier changefeed of this name. If it is for this one, it will be sent again.
-    if (this.wanted.get(spec.id)?.to === 'removed') this.wanted.delete(spec.id);
+    if (this.pendingOrders.get(spec.id)?.to === 'removed') this.pendingOrders.delete(spec.id);
     const seenUs = this.firstSeenUs.get(spec.id) ?? context.ctx.monotonicUs();
     this.firstSeenUs.set(spec.id, seenUs);
     // 'now' needs a TSO that was requested after the changefeed was created. Any other start only needs some response from PD.
@@ -78,11 +78,11 @@ export class Lifecycle {
 
   /** Returns the status change that the console requested, or null. A stop starts a new epoch, which ends the changefeed's processors. */
   ordered({ id, status }: StoredStatus, reached: Position, context: CaptureContext): StatusWrite | null {
-    const order = this.wanted.get(id);
+    const order = this.pendingOrders.get(id);
     if (order === undefined) return null;
     const { to } = order;
     if (to === 'normal' && !isRunning(status.state)) return this.resumed(order, status, reached, context);
-    this.wanted.delete(id);
+    this.pendingOrders.delete(id);
     if (to === status.state || to === 'normal') return null;
     return {
       status: { ...reached, state: to, epoch: status.epoch + 1 },
@@ -91,13 +91,13 @@ export class Lifecycle {
   }
 
   forget(changefeed: ChangefeedId): void {
-    for (const map of [this.firstSeenUs, this.wanted, this.updates]) map.delete(changefeed);
+    for (const map of [this.firstSeenUs, this.pendingOrders, this.updates]) map.delete(changefeed);
   }
 
   clone(clock: PdClock, gc: GcManager, retries: Retries): Lifecycle {
     const copy = new Lifecycle(clock, gc, retries);
     copy.firstSeenUs = new Map(this.firstSeenUs);
-    copy.wanted = new Map(this.wanted);
+    copy.pendingOrders = new Map(this.pendingOrders);
     copy.updates = new Map(this.updates);
     return copy;
   }
@@ -117,7 +117,7 @@ export class Lifecycle {
     if (from === TS_ZERO) return null;
     const { start, answered, lost } = this.gc.ensure(changefeed, 'resuming', from, context);
     if (!answered) return null;
-    this.wanted.delete(changefeed);
+    this.pendingOrders.delete(changefeed);
     this.retries.forget(changefeed);
     const state = lost === null ? 'normal' : 'failed';
     const moved =

@@ -169,15 +169,15 @@ export class LockResolver {
   private stuck(subscriptions: Iterable<Subscription>, context: CaptureContext): readonly Subscription[] {
     const { resolveLockLagUs, resolveLockIntervalUs } = context.env.config.ticdc;
     const nowUs = context.ctx.monotonicUs();
-    const found = new Map<RegionId, Subscription>();
+    const dueSubscriptions = new Map<RegionId, Subscription>();
     for (const subscription of subscriptions) {
       const { initialized, advancedAtUs, task } = subscription;
       if (!initialized || nowUs - advancedAtUs < resolveLockLagUs) continue;
       const { region } = task;
       const isDue = nowUs - (this.scannedAtUs.get(region.id) ?? -Infinity) >= resolveLockIntervalUs;
-      if (isDue && !this.scanning.has(region.id)) found.set(region.id, subscription);
+      if (isDue && !this.scanning.has(region.id)) dueSubscriptions.set(region.id, subscription);
     }
-    return [...found.values()];
+    return [...dueSubscriptions.values()];
   }
 
   private scan(scan: Scan, startKey: string, context: CaptureContext): void {
@@ -190,8 +190,8 @@ export class LockResolver {
   private onLocks(scan: Scan, { locks, keyError }: KvScanLockResponse, context: CaptureContext): void {
     const { capture } = context.env;
     const { region, nowTs } = scan;
-    const found = { capture, region: region.id, ts: scan.upTo, locks: locks.length };
-    if (keyError === null) context.ctx.trace({ kind: 'puller.locks-scanned', ...found });
+    const eventFields = { capture, region: region.id, ts: scan.upTo, locks: locks.length };
+    if (keyError === null) context.ctx.trace({ kind: 'puller.locks-scanned', ...eventFields });
     for (const lock of locks) this.onLock(lock, nowTs, context);
     const last = context.ctx.reaches('ticdc.lock-page', locks.length, region.id) ? locks.at(-1) : undefined;
     // A lock that is still being written makes the scan fail. The next scan will find that lock.

@@ -9,26 +9,26 @@ import type { CdcRow, CdcTxnRow } from '../tikv/msg.ts';
  */
 export class Matcher {
   /** The prewrites that wait for their commit or rollback, by start ts and key. */
-  private held = new Map<string, CdcTxnRow>();
-  private early: CdcTxnRow[] = [];
+  private pendingPrewrites = new Map<string, CdcTxnRow>();
+  private earlyRows: CdcTxnRow[] = [];
 
   /**
    * True for a commit that arrives after the scan without a matching prewrite. Continuing would lose the row (tiflow:
    * cdc/kv/shared_region_worker.go).
    */
   isUnmatched({ phase, startTs, key }: CdcTxnRow, initialized: boolean): boolean {
-    return initialized && phase === 'commit' && !this.held.has(`${startTs} ${key}`);
+    return initialized && phase === 'commit' && !this.pendingPrewrites.has(`${startTs} ${key}`);
   }
 
   /** The number of prewrites that wait for their commit or rollback. */
   get size(): number {
-    return this.held.size;
+    return this.pendingPrewrites.size;
   }
 
   /** Returns the waiting prewrite with the lowest start ts, or null. It takes O(locks) time. */
   oldest(): CdcTxnRow | null {
     let oldest: CdcTxnRow | null = null;
-    for (const lock of this.held.values()) {
+    for (const lock of this.pendingPrewrites.values()) {
       if (oldest === null || lock.startTs < oldest.startTs) oldest = lock;
     }
     return oldest;
@@ -41,18 +41,18 @@ export class Matcher {
       case 'committed':
         return complete(row, row);
       case 'prewrite':
-        this.held.set(name, row);
+        this.pendingPrewrites.set(name, row);
         return null;
       case 'rollback':
-        if (!this.held.delete(name) && !initialized) this.early.push(row);
+        if (!this.pendingPrewrites.delete(name) && !initialized) this.earlyRows.push(row);
         return null;
       case 'commit': {
-        const lock = this.held.get(name);
+        const lock = this.pendingPrewrites.get(name);
         if (lock === undefined) {
-          if (!initialized) this.early.push(row);
+          if (!initialized) this.earlyRows.push(row);
           return null;
         }
-        this.held.delete(name);
+        this.pendingPrewrites.delete(name);
         return complete(row, lock);
       }
     }
@@ -62,10 +62,10 @@ export class Matcher {
    * Matches the early events once the scan has ended, and returns the committed rows. An event without a prewrite was covered by the scan.
    */
   takeEarly(): CdcRow[] {
-    const early = this.early;
-    this.early = [];
+    const earlyRows = this.earlyRows;
+    this.earlyRows = [];
     const rows: CdcRow[] = [];
-    for (const each of early) {
+    for (const each of earlyRows) {
       const row = this.take(each, true);
       if (row !== null) rows.push(row);
     }
@@ -74,8 +74,8 @@ export class Matcher {
 
   clone(): Matcher {
     const copy = new Matcher();
-    copy.held = new Map(this.held);
-    copy.early = this.early.slice();
+    copy.pendingPrewrites = new Map(this.pendingPrewrites);
+    copy.earlyRows = this.earlyRows.slice();
     return copy;
   }
 }

@@ -59,10 +59,10 @@ export class Mirror {
 
   /** Returns the live captures, in order of registration. */
   captures(): readonly CaptureRecord[] {
-    const found: EtcdKeyValue[] = [];
-    for (const kv of this.keys.values()) if (kv.key.startsWith(CAPTURE_PREFIX)) found.push(kv);
-    found.sort((a, b) => a.createRevision - b.createRevision);
-    return found.map((kv) => decodeCapture(kv.value));
+    const captureEntries: EtcdKeyValue[] = [];
+    for (const kv of this.keys.values()) if (kv.key.startsWith(CAPTURE_PREFIX)) captureEntries.push(kv);
+    captureEntries.sort((a, b) => a.createRevision - b.createRevision);
+    return captureEntries.map((kv) => decodeCapture(kv.value));
   }
 
   hasCapture(capture: CaptureId): boolean {
@@ -71,10 +71,10 @@ export class Mirror {
 
   /** Returns the changefeeds, in order of creation. */
   changefeeds(): readonly ChangefeedSpec[] {
-    const found: EtcdKeyValue[] = [];
-    for (const kv of this.keys.values()) if (changefeedOfInfo(kv.key) !== null) found.push(kv);
-    found.sort((a, b) => a.createRevision - b.createRevision);
-    return found.map((kv) => decodeInfo(kv.value));
+    const infoEntries: EtcdKeyValue[] = [];
+    for (const kv of this.keys.values()) if (changefeedOfInfo(kv.key) !== null) infoEntries.push(kv);
+    infoEntries.sort((a, b) => a.createRevision - b.createRevision);
+    return infoEntries.map((kv) => decodeInfo(kv.value));
   }
 
   status(id: ChangefeedId): StoredStatus | null {

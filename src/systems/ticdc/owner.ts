@@ -32,7 +32,7 @@ const ANNOUNCE_EVERY_US = 1_000_000;
 export class Owner {
   private coordinators = new Map<ChangefeedId, Coordinator>();
   /** The changefeeds that this owner has seen in etcd. */
-  private known = new Map<ChangefeedId, ChangefeedSpec>();
+  private knownChangefeeds = new Map<ChangefeedId, ChangefeedSpec>();
   /** The DDL managers of stopped changefeeds. They are read only by a restart without R-DDL-FORGET. */
   private retired = new Map<ChangefeedId, DdlManager>();
   private cleanups: readonly LogCleanup[] = [];
@@ -86,7 +86,7 @@ export class Owner {
     const out: OwnerMessage[] = [];
     if (this.writer.isAheadOf(mirror)) return out;
     for (const spec of mirror.changefeeds()) {
-      this.known.set(spec.id, spec);
+      this.knownChangefeeds.set(spec.id, spec);
       const stored = mirror.status(spec.id);
       if (stored === null) {
         this.initialize(spec, etcd, context);
@@ -118,7 +118,7 @@ export class Owner {
    * late.
    */
   onMirrorChanged(mirror: Mirror, context: CaptureContext): void {
-    for (const id of this.known.keys()) if (!mirror.has(infoKey(id))) this.onRemoved(id, context);
+    for (const id of this.knownChangefeeds.keys()) if (!mirror.has(infoKey(id))) this.onRemoved(id, context);
   }
 
   onTso(message: TsoResponse): void {
@@ -236,7 +236,7 @@ export class Owner {
   clone(): Owner {
     const copy = new Owner(this.revision, this.key);
     for (const [id, coordinator] of this.coordinators) copy.coordinators.set(id, coordinator.clone());
-    copy.known = new Map(this.known);
+    copy.knownChangefeeds = new Map(this.knownChangefeeds);
     copy.retired = new Map(this.retired);
     copy.cleanups = this.cleanups.map((cleanup) => cleanup.clone());
     copy.knownCaptures = this.knownCaptures;
@@ -251,9 +251,10 @@ export class Owner {
 
   /** Drops all state of a removed changefeed, so that its name can be reused, and starts deleting its redo log. */
   private onRemoved(changefeed: ChangefeedId, context: CaptureContext): void {
-    const spec = this.known.get(changefeed);
+    const spec = this.knownChangefeeds.get(changefeed);
     if (spec === undefined) return;
-    for (const map of [this.known, this.coordinators, this.retired, this.announcedUs]) map.delete(changefeed);
+    for (const map of [this.knownChangefeeds, this.coordinators, this.retired, this.announcedUs])
+      map.delete(changefeed);
     this.lifecycle.forget(changefeed);
     this.retries.forget(changefeed);
     this.gc.releaseOwnSafePoint(changefeed);
@@ -297,15 +298,15 @@ export class Owner {
     status: ChangefeedStatus,
     context: CaptureContext,
   ): Coordinator {
-    const known = this.coordinators.get(spec.id);
-    if (known !== undefined && known.epoch === status.epoch) return known;
+    const existing = this.coordinators.get(spec.id);
+    if (existing !== undefined && existing.epoch === status.epoch) return existing;
     const nowUs = context.ctx.monotonicUs();
     const balanceUs = context.env.config.ticdc.balanceIntervalUs;
-    const former = this.retired.get(spec.id) ?? null;
-    const ddl = context.env.tables === undefined ? null : DdlManager.from(spec, status, former, context);
-    const fresh = new Coordinator(spec, status, this.revision, nowUs, balanceUs, ddl);
-    this.coordinators.set(spec.id, fresh);
-    return fresh;
+    const retiredDdl = this.retired.get(spec.id) ?? null;
+    const ddl = context.env.tables === undefined ? null : DdlManager.from(spec, status, retiredDdl, context);
+    const newCoordinator = new Coordinator(spec, status, this.revision, nowUs, balanceUs, ddl);
+    this.coordinators.set(spec.id, newCoordinator);
+    return newCoordinator;
   }
 
   /**

@@ -34,7 +34,7 @@ export class RangeLock {
 
   /** Tries to lock a Region's range. With `exclusive` false, R-RANGE-LOCK is off and the lock always succeeds. */
   tryLock(wanted: LockedRange, exclusive: boolean): LockResult {
-    const overlapping = exclusive ? this.locked.filter((held) => conflicts(held, wanted)) : [];
+    const overlapping = exclusive ? this.locked.filter((heldRange) => conflicts(heldRange, wanted)) : [];
     if (overlapping.length === 0) {
       this.locked = [...this.locked, wanted];
       return { type: 'success', checkpoint: this.checkpoints.minIn(wanted) };

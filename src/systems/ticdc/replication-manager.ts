@@ -110,9 +110,9 @@ export class ReplicationManager {
     if (tables === this.tables) return;
     this.tables = tables;
     this.spans = spansOf(this.spec, tables);
-    const wanted = new Set(this.spans.map(({ id }) => id));
+    const wantedSpanIds = new Set(this.spans.map(({ id }) => id));
     for (const [span, set] of this.sets) {
-      if (wanted.has(span)) continue;
+      if (wantedSpanIds.has(span)) continue;
       this.change(set, context, () => set.reset());
       for (const map of [this.sets, this.heldBy, this.warnings, this.reported]) map.delete(span);
     }

@@ -120,9 +120,9 @@ export class Retries {
     context: CaptureContext,
   ): Errors {
     const { sinceUs, restarts } = this.errorsOf(id, checkpoint, context);
-    let waits = 1;
-    for (let i = 0; i < restarts && waits < BACKOFF_CAP; i++) waits *= 2;
-    const waitUs = context.env.config.ticdc.changefeedBackoffUs * Math.min(waits, BACKOFF_CAP);
+    let backoffFactor = 1;
+    for (let i = 0; i < restarts && backoffFactor < BACKOFF_CAP; i++) backoffFactor *= 2;
+    const waitUs = context.env.config.ticdc.changefeedBackoffUs * Math.min(backoffFactor, BACKOFF_CAP);
     const errors = {
       sinceUs,
       checkpoint,

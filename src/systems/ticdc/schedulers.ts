@@ -51,14 +51,14 @@ export function balance(
   for (const set of [...sets].reverse()) {
     const { primary } = set;
     if (primary === null) continue;
-    const mine = load.get(primary) ?? 0;
-    if (mine <= share) continue;
+    const primaryLoad = load.get(primary) ?? 0;
+    if (primaryLoad <= share) continue;
     let to: CaptureId | null = null;
     for (const capture of captures) {
       if (to === null || (load.get(capture) ?? 0) < (load.get(to) ?? 0)) to = capture;
     }
     if (to === null || to === primary) continue;
-    load.set(primary, mine - 1);
+    load.set(primary, primaryLoad - 1);
     load.set(to, (load.get(to) ?? 0) + 1);
     placements.push({ set, to });
   }

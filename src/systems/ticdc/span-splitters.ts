@@ -29,15 +29,15 @@ export function boundsByRegions(regions: readonly WrittenRegion[], captures: num
  */
 export function boundsByWrites(regions: readonly WrittenRegion[], captures: number): readonly string[] {
   const weightOf = ({ writtenKeys }: WrittenRegion): number => writtenKeys + 1;
-  let left = Math.min(regions.length, captures * SPANS_PER_CAPTURE);
-  const limit = regions.reduce((sum, region) => sum + weightOf(region), 0) / left;
+  let spansLeft = Math.min(regions.length, captures * SPANS_PER_CAPTURE);
+  const limit = regions.reduce((sum, region) => sum + weightOf(region), 0) / spansLeft;
   const bounds: string[] = [];
   let weight = 0;
   regions.forEach((region, i) => {
-    const isFull = weight + weightOf(region) > limit || left >= regions.length - i;
-    if (i > 0 && left > 1 && isFull) {
+    const isFull = weight + weightOf(region) > limit || spansLeft >= regions.length - i;
+    if (i > 0 && spansLeft > 1 && isFull) {
       bounds.push(region.startKey);
-      left--;
+      spansLeft--;
       weight = 0;
     }
     weight += weightOf(region);

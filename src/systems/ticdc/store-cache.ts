@@ -18,12 +18,12 @@ export class StoreCache {
    * store that was seen at the same address (tiflow#12162).
    */
   open(store: StoreId, rules: RuleSet): ProcessId | null {
-    const known = this.stores.get(store);
-    if (known === undefined) return null;
-    const { process, address = process } = known;
-    const asked = ruleOn(rules, 'R-STORE-ID') ? process : (this.streams.get(address) ?? process);
-    this.streams.set(address, asked);
-    return asked;
+    const storeAddress = this.stores.get(store);
+    if (storeAddress === undefined) return null;
+    const { process, address = process } = storeAddress;
+    const streamProcess = ruleOn(rules, 'R-STORE-ID') ? process : (this.streams.get(address) ?? process);
+    this.streams.set(address, streamProcess);
+    return streamProcess;
   }
 
   clone(): StoreCache {

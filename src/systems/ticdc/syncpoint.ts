@@ -131,18 +131,18 @@ export class Syncpoints implements TxnWriter {
   writes([index = null]: readonly (string | null)[]): readonly TxnWrite[] {
     const { id, syncpointRetentionUs = Infinity } = this.spec;
     const ms = physicalMs(this.next);
-    const known = readIndexRow(index);
+    const knownPoints = readIndexRow(index);
     // Any later syncpoint also blocks the write, because a deposed owner may retry one that the retention has already deleted.
-    if (known.some((other) => other >= ms) && ruleOn(this.rules, 'R-SYNCPOINT-KEEP')) return [];
-    const kept = [...new Set([...known, ms])]
+    if (knownPoints.some((other) => other >= ms) && ruleOn(this.rules, 'R-SYNCPOINT-KEEP')) return [];
+    const keptPoints = [...new Set([...knownPoints, ms])]
       .filter((other) => (ms - other) * US_PER_MS <= syncpointRetentionUs)
       .slice(-this.pointsMax);
     const value = syncpointValue({ primaryTs: this.next, secondaryTs: workOf(this.batch).startTs });
     return [
-      { op: 'put', key: indexKey(id), value: kept.join(',') },
+      { op: 'put', key: indexKey(id), value: keptPoints.join(',') },
       { op: 'put', key: pointKey(id, ms), value },
-      ...known
-        .filter((other) => !kept.includes(other))
+      ...knownPoints
+        .filter((other) => !keptPoints.includes(other))
         .map((other): TxnWrite => ({ op: 'delete', key: pointKey(id, other), value: null })),
     ];
   }

@@ -237,9 +237,9 @@ export class Table {
 
   /** Passes a response to the sink. Returns false if the message is not for this table's sink. */
   receive(from: ProcessId, message: Message, context: CaptureContext): boolean {
-    const mine = this.sink?.receive(from, message, context) ?? false;
-    if (mine) this.advanceCheckpoint(context);
-    return mine;
+    const isHandled = this.sink?.receive(from, message, context) ?? false;
+    if (isHandled) this.advanceCheckpoint(context);
+    return isHandled;
   }
 
   onDisconnected(peer: ProcessId, context: CaptureContext): void {

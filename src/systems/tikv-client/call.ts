@@ -67,7 +67,7 @@ export class Call {
   last = false;
   /** The record of past attempts, kept by a host that chooses replicas. Replaced, never changed in place. */
   tries: object | null = null;
-  private waits: number[] = [];
+  private backoffCounts: number[] = [];
 
   /** The store of the current attempt. The fields below also describe that attempt. */
   store: StoreId = 0;
@@ -95,13 +95,13 @@ export class Call {
   }
 
   waitsOf(kind: Backoff): number {
-    return this.waits[BACKOFFS.indexOf(kind)] ?? 0;
+    return this.backoffCounts[BACKOFFS.indexOf(kind)] ?? 0;
   }
 
   countWait(kind: Backoff): void {
-    if (this.waits.length === 0) this.waits = BACKOFFS.map(() => 0);
+    if (this.backoffCounts.length === 0) this.backoffCounts = BACKOFFS.map(() => 0);
     const index = BACKOFFS.indexOf(kind);
-    this.waits[index] = (this.waits[index] ?? 0) + 1;
+    this.backoffCounts[index] = (this.backoffCounts[index] ?? 0) + 1;
   }
 
   clone(): Call {
@@ -113,7 +113,7 @@ export class Call {
     copy.wake = this.wake;
     copy.last = this.last;
     copy.tries = this.tries;
-    copy.waits = this.waits.slice();
+    copy.backoffCounts = this.backoffCounts.slice();
     copy.store = this.store;
     copy.process = this.process;
     copy.region = this.region;

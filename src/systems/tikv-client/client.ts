@@ -101,9 +101,9 @@ export class TikvClient {
 
   /** Handles a message. Returns false if it is not for this client, or if the process's other clients need it too. */
   receive(from: ProcessId, message: Message, host: ClientHost, ctx: ActorContext): boolean {
-    const mine = this.take(from, message, host, ctx);
-    if (mine) this.askPd(host, ctx);
-    return mine;
+    const isHandled = this.take(from, message, host, ctx);
+    if (isHandled) this.askPd(host, ctx);
+    return isHandled;
   }
 
   timer(timer: ClientTimer, host: ClientHost, ctx: ActorContext): void {

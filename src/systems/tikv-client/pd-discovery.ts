@@ -21,7 +21,7 @@ export class PdDiscovery {
   isLeaderUnknown = false;
   /** The id of the timer for the next GetMembers request, or 0. */
   private timerId = 0;
-  private asked = 0;
+  private attemptCount = 0;
 
   constructor(private readonly members: readonly ProcessId[]) {
     this.leader = members[0] ?? '';
@@ -30,7 +30,7 @@ export class PdDiscovery {
   onFailed(host: ClientHost, ctx: ActorContext): void {
     this.isLeaderUnknown = true;
     if (this.timerId !== 0 || this.members.length < 2) return;
-    this.asked = 0;
+    this.attemptCount = 0;
     this.ask(host, ctx);
   }
 
@@ -51,7 +51,7 @@ export class PdDiscovery {
   onTimer({ id }: DiscoveryTimer, isAwaited: boolean, host: ClientHost, ctx: ActorContext): void {
     if (id !== this.timerId) return;
     this.timerId = 0;
-    if (isAwaited || this.asked < this.members.length - 1) this.ask(host, ctx);
+    if (isAwaited || this.attemptCount < this.members.length - 1) this.ask(host, ctx);
   }
 
   clone(): PdDiscovery {
@@ -60,8 +60,8 @@ export class PdDiscovery {
 
   private ask(host: ClientHost, ctx: ActorContext): void {
     const others = this.members.filter((member) => member !== this.leader);
-    ctx.send(must(others[this.asked % others.length], 'another member'), GET_MEMBERS);
-    const pauseMs = must(PAUSES_MS[Math.min(this.asked++, PAUSES_MS.length - 1)], 'pause');
+    ctx.send(must(others[this.attemptCount % others.length], 'another member'), GET_MEMBERS);
+    const pauseMs = must(PAUSES_MS[Math.min(this.attemptCount++, PAUSES_MS.length - 1)], 'pause');
     this.timerId = host.nextId();
     host.wake(pauseMs * US_PER_MS, { kind: 'client.pd-discover', id: this.timerId }, ctx);
   }

@@ -53,19 +53,19 @@ export function nextAttempt(
   const canTryLeader = atLeader === undefined && candidates.some(({ store }) => store === leader);
   if (replicaRead === 'leader' || (isLeadersTurn && canTryLeader)) return { store: leader, mode: 'leader' };
 
-  const left = candidates.filter(({ store, isSlow }) => {
+  const eligibleCandidates = candidates.filter(({ store, isSlow }) => {
     const [first, second] = callsTo(store);
     if (store === leader) return first === undefined;
     if (isSlow && replicaRead === 'prefer-leader') return false;
     return first === undefined || (first.failure?.[1] === 'DataIsNotReady' && second === undefined);
   });
-  const scores = left.map(
+  const scores = eligibleCandidates.map(
     (each) =>
       scoreOf(each, each.store === leader, replicaRead) +
       (callsTo(each.store).length === 0 ? NOT_ATTEMPTED : 0),
   );
   const top = Math.max(...scores);
-  const best = left.filter((_, i) => scores[i] === top);
+  const best = eligibleCandidates.filter((_, i) => scores[i] === top);
   const store = best[best.length > 1 ? rng.below(best.length) : 0]?.store;
   if (store === undefined) return null;
   if (isStale && (atLeader === undefined || atLeader.failure?.[0] === 'failure.timed-out'))

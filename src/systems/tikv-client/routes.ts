@@ -73,10 +73,12 @@ export class Routes {
     this.stores.learn(response);
     for (const route of response.routes) {
       if (response.failed !== undefined) this.forgetLost(route.region, response.failed);
-      const known = this.table.byId(route.region.id);
-      const fresh =
-        known !== null && known.leaderStore !== 0 && sameEpoch(known.region.epoch, route.region.epoch);
-      if (!fresh) this.table.upsert(route);
+      const cachedRoute = this.table.byId(route.region.id);
+      const isUpToDate =
+        cachedRoute !== null &&
+        cachedRoute.leaderStore !== 0 &&
+        sameEpoch(cachedRoute.region.epoch, route.region.epoch);
+      if (!isUpToDate) this.table.upsert(route);
     }
   }
 
@@ -92,8 +94,8 @@ export class Routes {
   /** Adds the Regions from an EpochNotMatch error, assuming that their leaders are on the store that sent it. */
   updateFromEpochNotMatch(regions: readonly Region[], fromStore: StoreId): void {
     for (const region of regions) {
-      const known = this.table.byId(region.id);
-      if (known !== null && sameEpoch(known.region.epoch, region.epoch)) continue;
+      const cachedRoute = this.table.byId(region.id);
+      if (cachedRoute !== null && sameEpoch(cachedRoute.region.epoch, region.epoch)) continue;
       this.table.upsert({ region, leaderStore: peerOnStore(region, fromStore) === null ? 0 : fromStore });
     }
   }

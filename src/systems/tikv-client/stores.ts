@@ -63,18 +63,23 @@ export class KnownStores {
   /** Returns the reachable replicas that can serve a read. TiFlash is excluded, as it serves no point reads. */
   candidates({ peers }: Region, wanted: Labels, nowUs: number): Candidate[] {
     return peers.flatMap((peer) => {
-      const known = this.stores.get(peer.storeId);
-      if (known === undefined || !this.isReachable(peer.storeId) || isTiFlash(known)) return [];
-      const isClose = Object.entries(wanted).every(([key, value]) => labelOf(known, key) === value);
-      return { store: peer.storeId, isLearner: !isVoter(peer), isSlow: nowUs < known.slowUntilUs, isClose };
+      const knownStore = this.stores.get(peer.storeId);
+      if (knownStore === undefined || !this.isReachable(peer.storeId) || isTiFlash(knownStore)) return [];
+      const isClose = Object.entries(wanted).every(([key, value]) => labelOf(knownStore, key) === value);
+      return {
+        store: peer.storeId,
+        isLearner: !isVoter(peer),
+        isSlow: nowUs < knownStore.slowUntilUs,
+        isClose,
+      };
     });
   }
 
   /** Marks a store unreachable after a failed call, until it answers a health check. It also counts as slow for `slowUs` from now. */
   markUnreachable(store: StoreId, slowUs: number, ctx: ActorContext): void {
-    const known = this.stores.get(store);
-    if (known === undefined || !this.isReachable(store)) return;
-    this.stores.set(store, { ...known, slowUntilUs: ctx.monotonicUs() + slowUs });
+    const knownStore = this.stores.get(store);
+    if (knownStore === undefined || !this.isReachable(store)) return;
+    this.stores.set(store, { ...knownStore, slowUntilUs: ctx.monotonicUs() + slowUs });
     this.probe(store, ctx);
   }
 

@@ -73,17 +73,19 @@ function grantedAnswer(store: StoreId, at: number, isCounted = true): VoterAnswe
 function election(s: Store, peer: Peer, ballot: Ballot, storeOf: StoreLookup): RoundSummary {
   const { what, term, sinceUs: since, ended } = ballot;
   const answerOf = (store: StoreId): VoterAnswer | null => {
-    const counted = ballot.counted.find((each) => each.store === store);
-    if (store === s.storeId) return grantedAnswer(store, since, counted !== undefined);
+    const countedVote = ballot.counted.find((each) => each.store === store);
+    if (store === s.storeId) return grantedAnswer(store, since, countedVote !== undefined);
     const voter = storeOf(store);
-    const given = voter && answerTo(voter, { what, region: peer.region.id, asker: s.storeId, term });
+    const latestReply = voter && answerTo(voter, { what, region: peer.region.id, asker: s.storeId, term });
     // A late reply to an earlier pre-vote of the same term counts too, and may differ from the voter's latest reply.
-    const fits =
-      counted === undefined ? (given?.atUs ?? -1) >= since : counted.isGranted === (given?.refusal === null);
-    if (given === undefined || !fits)
-      return counted?.isGranted === true ? grantedAnswer(store, counted.atUs) : null;
-    const { atUs: at, refusal, other } = given;
-    return { store, at, refusal, other, isCounted: counted !== undefined };
+    const isMatchingReply =
+      countedVote === undefined
+        ? (latestReply?.atUs ?? -1) >= since
+        : countedVote.isGranted === (latestReply?.refusal === null);
+    if (latestReply === undefined || !isMatchingReply)
+      return countedVote?.isGranted === true ? grantedAnswer(store, countedVote.atUs) : null;
+    const { atUs: at, refusal, other } = latestReply;
+    return { store, at, refusal, other, isCounted: countedVote !== undefined };
   };
   return { what, term, since, ended, answerOf };
 }
@@ -129,10 +131,10 @@ function checkLeader(
   const answerOf = (store: StoreId): VoterAnswer | null => {
     if (missingQuorum.agreed.includes(store)) return grantedAnswer(store, missingQuorum.sinceUs);
     const voter = storeOf(store);
-    const given =
+    const latestReply =
       voter && answerTo(voter, { what: 'check-leader', region, asker: s.storeId, term: peer.raft.term });
-    if (given === undefined) return null;
-    const { atUs: at, refusal, other } = given;
+    if (latestReply === undefined) return null;
+    const { atUs: at, refusal, other } = latestReply;
     return { store, at, refusal, other, isCounted: !missingQuorum.silent.includes(store) };
   };
   return { what: 'check-leader', since: missingQuorum.sinceUs, answerOf };

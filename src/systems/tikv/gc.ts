@@ -50,11 +50,11 @@ export function onGcSafePoint(s: Store, safePoint: Ts, ctx: ActorContext): void 
   const versions = garbage.length;
   ctx.sometimes('gc.versions-collected', versions > 0);
   if (versions === 0) return;
-  const about = { store: s.storeId, cluster: s.options.cluster, safePoint };
-  ctx.trace({ kind: 'gc.collected', ...about, versions });
+  const eventFields = { store: s.storeId, cluster: s.options.cluster, safePoint };
+  ctx.trace({ kind: 'gc.collected', ...eventFields, versions });
   const rows = newestPuts(garbage);
   if (rows.size > 0)
-    ctx.trace({ kind: 'gc.rows-collected', ...about, keys: [...rows.keys()], tss: [...rows.values()] });
+    ctx.trace({ kind: 'gc.rows-collected', ...eventFields, keys: [...rows.keys()], tss: [...rows.values()] });
 }
 
 /** Returns the commit ts of each key's newest collected put. Relies on the versions of a key being ordered newest first. */
@@ -122,15 +122,15 @@ function rawGarbage(engine: KvEngine, range: KeyRange, safePoint: Ts, wallMs: nu
 function txnGarbage(engine: KvEngine, range: KeyRange, safePoint: Ts): Garbage[] {
   const garbage: Garbage[] = [];
   let lastKey = '';
-  let found = false;
+  let hasSeenNewest = false;
   engine.scanCf('write', range, (storageKey, bytes) => {
     const { encodedKey, ts } = splitVersion(storageKey);
-    if (encodedKey !== lastKey) found = false;
+    if (encodedKey !== lastKey) hasSeenNewest = false;
     lastKey = encodedKey;
     if (ts > safePoint) return true;
     const record = decodeWrite(bytes);
-    const keep = !found && record.type === 'put';
-    if (record.type === 'put' || record.type === 'delete') found = true;
+    const keep = !hasSeenNewest && record.type === 'put';
+    if (record.type === 'put' || record.type === 'delete') hasSeenNewest = true;
     if (keep) return true;
     garbage.push({
       cf: 'write',

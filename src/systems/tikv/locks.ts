@@ -83,7 +83,7 @@ export class ConcurrencyManager {
   clone(): ConcurrencyManager {
     const copy = new ConcurrencyManager();
     copy.guards = new InFlightMap(this.guards);
-    for (const [key, held] of this.txn) copy.txn.set(key, held);
+    for (const [key, heldLock] of this.txn) copy.txn.set(key, heldLock);
     copy.maxTs = this.maxTs;
     return copy;
   }

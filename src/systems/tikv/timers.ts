@@ -19,10 +19,17 @@ export function storeTimers(s: Store, nowUs: number): TimerRow[] {
   const { electionTicks, tickUs, leaderLeaseUs } = s.options.config.raft;
   const timeoutUs = electionTicks * tickUs;
   const rows: TimerRow[] = [];
-  const shown = { election: 0, lease: 0, 'vote-ban': 0 };
-  const add = (what: keyof typeof shown, peer: Peer, leftUs: number, fullUs: number): void => {
-    if (shown[what]++ < SHOWN_MAX)
-      rows.push({ what, owner: s.options.process, of: '', region: peer.region.id, leftUs, fullUs });
+  const shownCounts = { election: 0, lease: 0, 'vote-ban': 0 };
+  const add = (timerKind: keyof typeof shownCounts, peer: Peer, leftUs: number, fullUs: number): void => {
+    if (shownCounts[timerKind]++ < SHOWN_MAX)
+      rows.push({
+        what: timerKind,
+        owner: s.options.process,
+        of: '',
+        region: peer.region.id,
+        leftUs,
+        fullUs,
+      });
   };
   for (const peer of s.peers.values()) {
     if (peer.asleep) continue;

@@ -146,15 +146,15 @@ export class VersionedTree {
       this.count = tree.size;
       return;
     }
-    let known = this.written.tree.get(key);
-    if (this.differsFromRecorded(known, value)) {
+    let knownEntry = this.written.tree.get(key);
+    if (this.differsFromRecorded(knownEntry, value)) {
       this.detach();
-      known = this.written.tree.get(key);
+      knownEntry = this.written.tree.get(key);
     }
     const { tree, writes } = this.written;
-    this.count += (value === null ? 0 : 1) - (this.has(known) ? 1 : 0);
+    this.count += (value === null ? 0 : 1) - (this.has(knownEntry) ? 1 : 0);
     if (this.place++ === writes.length)
-      tree.set(key, writes.add(value, typeof known === 'number' ? known : NO_POSITION));
+      tree.set(key, writes.add(value, typeof knownEntry === 'number' ? knownEntry : NO_POSITION));
   }
 
   /** True if another copy has already recorded a different key or value at this position. `known` is the entry of the key being written. */

@@ -71,8 +71,8 @@ export class Writes {
 
   private internValue(value: string, held: StringPage[]): number {
     const { page, place } = this.strings.add(value);
-    let which = held.lastIndexOf(page);
-    if (which < 0) which = held.push(page) - 1;
-    return which * STRINGS_PER_PAGE + place;
+    let pageIndex = held.lastIndexOf(page);
+    if (pageIndex < 0) pageIndex = held.push(page) - 1;
+    return pageIndex * STRINGS_PER_PAGE + place;
   }
 }

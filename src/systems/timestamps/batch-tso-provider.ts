@@ -197,8 +197,8 @@ export class BatchTsoProvider {
   /** Returns the size of the next batch: `clamp(usage × cacheMultiplier − (flush ? 0 : remain), batchMin, batchMax)`. */
   private renewSize(flush: boolean): number {
     if (!this.caches) return this.calling.reduce((sum, { count }) => sum + count, 0);
-    const wanted = this.pops * this.cacheMultiplier - (flush ? 0 : this.list.remain);
-    return Math.max(this.config.batchMin, Math.min(wanted, this.config.batchMax));
+    const wantedCount = this.pops * this.cacheMultiplier - (flush ? 0 : this.list.remain);
+    return Math.max(this.config.batchMin, Math.min(wantedCount, this.config.batchMax));
   }
 
   private nextCall(): TsoCall | null {
@@ -219,8 +219,8 @@ export class BatchTsoProvider {
       if (request.waiter === null) continue;
       const ts = error === null && request.flush ? this.getTs() : null;
       const usedUp = error === null && request.flush && ts === null;
-      const why: BusyReason | null = usedUp ? ['busy.timestamps-used-up'] : refusal;
-      ended.push({ waiter: request.waiter, flush: request.flush, ts, error: why });
+      const busyReason: BusyReason | null = usedUp ? ['busy.timestamps-used-up'] : refusal;
+      ended.push({ waiter: request.waiter, flush: request.flush, ts, error: busyReason });
     }
     this.hasFailed = error !== null;
     this.call = null;

@@ -41,21 +41,21 @@ export function actionButtonVerbsByPlace(
 ): { readonly shown: readonly ActionButtonVerb[]; readonly more: readonly ActionButtonVerb[] } {
   const { scenario, frame, selection, lastRegion, changefeed } = state;
   if (scenario === null || frame === null) return { shown: [], more: [] };
-  const chosen = actionTargetRegion(frame, selection, lastRegion);
+  const targetRegion = actionTargetRegion(frame, selection, lastRegion);
   // A click waits for a merge that is under way, and then finds the chosen Region gone. So the buttons name the Region that absorbs it.
   const last = willWait ? state.episode?.commands.at(-1) : undefined;
-  const candidate = last?.do === 'mergeRegion' && last.region === chosen?.id ? last.target : undefined;
-  const region = frame.regions.find(({ id }) => id === candidate) ?? chosen;
-  const usual = defaultActionButtonVerbs(frame, region, selection, transfer, willWait);
+  const candidate = last?.do === 'mergeRegion' && last.region === targetRegion?.id ? last.target : undefined;
+  const region = frame.regions.find(({ id }) => id === candidate) ?? targetRegion;
+  const defaultVerbs = defaultActionButtonVerbs(frame, region, selection, transfer, willWait);
   const shown = actionButtonVerbsForDesign(designOfShownScenario(state), {
     scenario,
     frame,
     selection,
     changefeed,
     region,
-    usual,
+    usual: defaultVerbs,
   });
-  const moved = usual.filter((verb) => shown.every(({ id }) => id !== verb.id));
+  const moved = defaultVerbs.filter((verb) => shown.every(({ id }) => id !== verb.id));
   return {
     shown,
     more: [...moved, ...txnActionVerbs(scenario, state.commands, frame, region), ...clientActionVerbs(state)],

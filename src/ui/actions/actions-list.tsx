@@ -42,12 +42,12 @@ export function ActionsList({ target: wanted, verbs: given, point, byKeyboard, s
   const [target] = useState(wanted);
   const [frame] = useState(() => frameWithMessage(store.getState(), target));
   const verbs = given ?? (target === CLIENT_REF ? clientActionVerbs(store.getState()) : []);
-  const named = useRealIds();
+  const toRealIds = useRealIds();
   if (frame === null) return null;
   const offers = offeredActionsFor(frame, target).toSorted(
     (a, b) => GROUPS.indexOf(a.group) - GROUPS.indexOf(b.group),
   );
-  const name = named(describeEntity(frame, target)?.name ?? '');
+  const name = toRealIds(describeEntity(frame, target)?.name ?? '');
   const isGrouped =
     verbs.length + offers.filter((offer) => !isRedundantAction(offer, frame)).length > LISTED_MAX;
   return (

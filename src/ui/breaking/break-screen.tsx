@@ -45,33 +45,33 @@ interface BreakProps {
 /** The "Now break it" screen, which shows what breaks when one protocol rule is turned off, and why. */
 export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
   const page = usePage();
-  const given = ruleById(id);
+  const givenRule = ruleById(id);
   // Playback pauses, but a running seek continues, so that Back finds the run at the seek's target.
-  useEffect(() => page.store.setState(PAUSED), [page, given]);
-  const state = useBrokenRuleResult(given);
-  const both = 'both' in state ? state.both : null;
-  const halves = playable(both);
-  const rule = both === null ? given : both.rule;
-  const search = useFailureForkSearch(both);
+  useEffect(() => page.store.setState(PAUSED), [page, givenRule]);
+  const state = useBrokenRuleResult(givenRule);
+  const comparison = 'both' in state ? state.both : null;
+  const halves = playable(comparison);
+  const rule = comparison === null ? givenRule : comparison.rule;
+  const search = useFailureForkSearch(comparison);
   const fork = typeof search === 'number' ? null : search;
-  useSignalRuleScreenReady(id, both === null ? !('share' in state) : fork !== null);
+  useSignalRuleScreenReady(id, comparison === null ? !('share' in state) : fork !== null);
   const { share, again } = usePlayed(halves);
-  const open = useUi((all) => currentScenarioIfForRule(all, given));
+  const open = useUi((all) => currentScenarioIfForRule(all, givenRule));
   const ownCaption = useUi((all) => all.ownCaption);
   const displayMode = useDisplayMode();
-  const story = open ?? libraryDoc(given?.story ?? '');
+  const story = open ?? libraryDoc(givenRule?.story ?? '');
   const stepAt = fork?.cards.find(({ isStep }) => isStep)?.at;
   // Opens the run that has the rule off. This adds an entry to the browser history, so that Back returns to this screen and then to the
   // user's own run.
   const lookAround = async (at: SimTime | undefined) => {
-    if (both === null) return;
-    const { scenario, violation } = both;
-    if (given === null) {
+    if (comparison === null) return;
+    const { scenario, violation } = comparison;
+    if (givenRule === null) {
       showBrokenRule(page.store, null);
       return page.controller.seek(at ?? violation.at);
     }
-    const kept = displayChoicesToCarryOver(scenario, page.store.getState());
-    await page.openDocument(scenario, { ...kept, at: at ?? violation.at, selection: null });
+    const displayChoices = displayChoicesToCarryOver(scenario, page.store.getState());
+    await page.openDocument(scenario, { ...displayChoices, at: at ?? violation.at, selection: null });
     if (page.store.getState().scenario === scenario) page.store.setState({ openedFromRule: id });
   };
 
@@ -84,12 +84,14 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
         data-view="breaking"
         aria-label={say.breaking.screen}
       >
-        <HeadlineSentence words={ownCaption ?? captionOf(state, story, fork, given !== null)} />
+        <HeadlineSentence words={ownCaption ?? captionOf(state, story, fork, givenRule !== null)} />
         <div className="breaking-body">
           {'share' in state && (
             <progress value={state.share} aria-label={say.breaking.working} className="breaking-progress" />
           )}
-          {both !== null && <Explanation {...{ both, search, share }} onOpen={(at) => void lookAround(at)} />}
+          {comparison !== null && (
+            <Explanation {...{ both: comparison, search, share }} onOpen={(at) => void lookAround(at)} />
+          )}
         </div>
         <footer className="breaking-foot">
           <p>
@@ -102,7 +104,7 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
             {story !== null && <TimersLabel scenario={story} />}
           </p>
           <span className="story-offers">
-            <BackToRunButton rule={given} />
+            <BackToRunButton rule={givenRule} />
             {halves !== null && (
               <button type="button" className="btn" onClick={again}>
                 {say.breaking.again}
@@ -113,10 +115,10 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
                 <button
                   type="button"
                   className="btn"
-                  disabled={both === null}
+                  disabled={comparison === null}
                   onClick={() =>
-                    both !== null &&
-                    openFailureHunt(page.store, { scenario: both.scenario, brokenRule: rule?.id })
+                    comparison !== null &&
+                    openFailureHunt(page.store, { scenario: comparison.scenario, brokenRule: rule?.id })
                   }
                 >
                   {say.hunt.shrinkThis}
@@ -124,12 +126,12 @@ export function BreakRuleScreen({ rule: id, header, onward }: BreakProps) {
                 <button
                   type="button"
                   className="btn"
-                  disabled={both === null}
+                  disabled={comparison === null}
                   onClick={() => void lookAround(stepAt)}
                 >
                   {stepAt === undefined ? say.breaking.lookAround : say.breaking.lookAtStep}
                 </button>
-                <NextButton rule={given} />
+                <NextButton rule={givenRule} />
               </>
             )}
           </span>
@@ -200,9 +202,9 @@ function usePlayed(halves: RuleComparisonSides | null): { share: number; again: 
     }, 50);
     return () => clearInterval(timer);
   }, [halves, replays, reduced]);
-  const again = () => {
+  const replay = () => {
     setPart(0);
     setReplays((count) => count + 1);
   };
-  return { share: reduced || halves === null ? 1 : part, again };
+  return { share: reduced || halves === null ? 1 : part, again: replay };
 }

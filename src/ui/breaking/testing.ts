@@ -15,11 +15,11 @@ export function makeTestFork(
   cards: readonly ExplanationCard[],
   more: Partial<ForkExplanation> = {},
 ): ForkExplanation {
-  const needs = { all: [], commands: [], isProved: true };
+  const neededCommands = { all: [], commands: [], isProved: true };
   return {
     cards,
     arrows: [],
-    needs,
+    needs: neededCommands,
     history: null,
     origin: STALE_READ,
     instead: [],

@@ -76,12 +76,15 @@ export async function computeBrokenRule(
   if (done.ok) last = { key, both: done.value };
   if (signal.aborted) return;
   if (!done.ok) return report({ error: tell(done.error) });
-  const both = done.value;
+  const comparison = done.value;
   store.setState({
-    brokenRun: both && { document: both.scenario, at: Math.max(both.violation.at, both.receiptAt) },
+    brokenRun: comparison && {
+      document: comparison.scenario,
+      at: Math.max(comparison.violation.at, comparison.receiptAt),
+    },
   });
   signal.addEventListener('abort', () => store.setState({ brokenRun: null }));
-  report({ both });
+  report({ both: comparison });
 }
 
 /** Reports to `idle()` that everything on a rule's screen has been computed. */

@@ -58,14 +58,14 @@ function layersOf(run: FinishedRun, former: FinishedRun | null, colours: Palette
   const { journal, outcome } = run;
   const { latency } = outcome.service;
   const medianUs = latency === null ? null : latency.p50Ms * US_PER_MS;
-  const twin = former === null ? null : { journal: former.journal, pairs: [] };
+  const twinRun = former === null ? null : { journal: former.journal, pairs: [] };
   const formerLag = { is: 'curve', ...comparisonLineStyle(colours), colour: colours.water } as const;
   const lag = { is: 'curve', colour: colours.water, width: 1.5, data: { 'data-curve': 'lag' } } as const;
   return [
     ...(former === null ? [] : lagsOf(former)).map((samples) => ({ ...formerLag, samples })),
     ...lagsOf(run).map((samples) => ({ ...lag, samples })),
     ...latencyLayers(
-      { journal, outcome, now: journal.to, medianUs, dotRadius: 2, showsOutcomes: true, twin },
+      { journal, outcome, now: journal.to, medianUs, dotRadius: 2, showsOutcomes: true, twin: twinRun },
       colours,
     ),
   ];
@@ -82,6 +82,6 @@ function scaleFor(runs: readonly FinishedRun[]): Scale {
     (run.outcome.service.latency?.maxMs ?? 0) * US_PER_MS,
     ...lagsOf(run).flatMap((samples) => samples.map(({ value }) => value)),
   ]);
-  const low = ended.some((write) => latencyOf(write, Infinity) < 1_000) ? 100 : 1_000;
-  return logScale(low, 2 * Math.max(100_000, ...highs));
+  const axisMinUs = ended.some((write) => latencyOf(write, Infinity) < 1_000) ? 100 : 1_000;
+  return logScale(axisMinUs, 2 * Math.max(100_000, ...highs));
 }

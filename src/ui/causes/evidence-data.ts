@@ -81,8 +81,8 @@ export function valueEqualityEvidence(
   found: EvidenceValue,
 ): ValueComparisonEvidence {
   if (found.at === null && found.value === null) return inconclusiveEvidence(promised, found);
-  const holds = promised.value === found.value;
-  return { form: 'value', promised, found, sign: holds ? '=' : '≠', holds };
+  const isEqual = promised.value === found.value;
+  return { form: 'value', promised, found, sign: isEqual ? '=' : '≠', holds: isEqual };
 }
 
 /** Returns a comparison (receipt) without a verdict, for when no answer came: that is neither right nor wrong. */

@@ -146,12 +146,19 @@ export function orderOrProgressEvidence(
   const order = orderOf(says);
   if (order === null) return null;
   const [bound, next, nextAt] = isReported ? [...order.reported, at] : pairNear(order, at, records);
-  const shown = (value: number | null) => (value === null || order.isPlain ? value : shortTs(value as Ts));
-  const promised: EvidenceValue = { label: order.labels[0], at: null, value: shown(bound) };
-  const found: EvidenceValue = { label: order.labels[1], at: nextAt, value: shown(next) };
-  if (bound === null || next === null) return inconclusiveEvidence(promised, found);
+  const displayValue = (value: number | null) =>
+    value === null || order.isPlain ? value : shortTs(value as Ts);
+  const promised: EvidenceValue = { label: order.labels[0], at: null, value: displayValue(bound) };
+  const observed: EvidenceValue = { label: order.labels[1], at: nextAt, value: displayValue(next) };
+  if (bound === null || next === null) return inconclusiveEvidence(promised, observed);
   const sign = signOf(bound, next);
-  return { form: 'value', promised, found, sign, holds: !isReported && sign !== (order.isLimit ? '<' : '>') };
+  return {
+    form: 'value',
+    promised,
+    found: observed,
+    sign,
+    holds: !isReported && sign !== (order.isLimit ? '<' : '>'),
+  };
 }
 
 function signOf(a: number, b: number): '<' | '=' | '>' {

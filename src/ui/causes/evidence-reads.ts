@@ -44,11 +44,11 @@ export function clientOperationsOnKey(records: readonly TraceRecord[], key: stri
         writes: op !== 'get',
       });
     } else if (event.kind === 'client.acked' && event.key === key) {
-      const known = all.get(event.request);
-      if (known === undefined) continue;
-      known.at = at;
-      known.got = event.value;
-      if (event.op === 'cas' && event.ts === 0) known.writes = false;
+      const operation = all.get(event.request);
+      if (operation === undefined) continue;
+      operation.at = at;
+      operation.got = event.value;
+      if (event.op === 'cas' && event.ts === 0) operation.writes = false;
     }
   }
   return [...all.values()];
@@ -93,32 +93,32 @@ export function readVersusWriteEvidence(
   const { key } = asked;
   const operations = clientOperationsOnKey(records, key);
   const read = readNearestInTime(asked, operations);
-  const slipOf = (write: ClientOperation | undefined, by: SimTime): EvidenceValue =>
-    write === undefined || write.at > by
+  const slipOf = (write: ClientOperation | undefined, deadline: SimTime): EvidenceValue =>
+    write === undefined || write.at > deadline
       ? { label: 'unacked', of: key, at: write?.since ?? null, value: write?.value ?? null }
       : { label: 'acked', of: key, at: write.at, value: write.value };
   const writes = operations.filter((each) => each.writes);
-  const same = writes.findLast(({ value }) => value === asked.written);
+  const matchingWrite = writes.findLast(({ value }) => value === asked.written);
   if (read === undefined || read.at === Infinity) {
-    const found: EvidenceValue = { label: 'unanswered', of: key, at: read?.since ?? null, value: '…' };
-    return inconclusiveEvidence(slipOf(same, Number.MAX_VALUE), found);
+    const observed: EvidenceValue = { label: 'unanswered', of: key, at: read?.since ?? null, value: '…' };
+    return inconclusiveEvidence(slipOf(matchingWrite, Number.MAX_VALUE), observed);
   }
   const found: EvidenceValue = { label: 'read', of: key, at: read.at, value: read.got };
   const last = ackedBefore(operations, read.since);
   // A write that was under way may have taken effect, whether or not its client heard of it.
-  const seen =
+  const seenWrite =
     read.got === (last?.value ?? null)
       ? last
       : (writes.findLast(
           ({ value, since, at }) => value === read.got && since <= read.at && at > (last?.since ?? 0),
         ) ?? last);
-  const receipt = valueEqualityEvidence(slipOf(seen, read.at), found);
+  const receipt = valueEqualityEvidence(slipOf(seenWrite, read.at), found);
   return receipt.holds === true &&
-    same !== undefined &&
-    same !== seen &&
-    same.since <= read.at &&
-    same.at > read.at
-    ? { ...receipt, promised: slipOf(same, read.at), sign: null }
+    matchingWrite !== undefined &&
+    matchingWrite !== seenWrite &&
+    matchingWrite.since <= read.at &&
+    matchingWrite.at > read.at
+    ? { ...receipt, promised: slipOf(matchingWrite, read.at), sign: null }
     : receipt;
 }
 

@@ -42,11 +42,11 @@ function writesOf(records: readonly TraceRecord[], now: SimTime): Write[] {
 }
 
 function newest(writes: readonly Write[], cluster: Write['cluster'], upTo: Ts): Map<string, Write> {
-  const found = new Map<string, Write>();
+  const newestWrites = new Map<string, Write>();
   for (const write of writes)
-    if (write.cluster === cluster && write.ts <= upTo && write.ts >= (found.get(write.key)?.ts ?? 0))
-      found.set(write.key, write);
-  return found;
+    if (write.cluster === cluster && write.ts <= upTo && write.ts >= (newestWrites.get(write.key)?.ts ?? 0))
+      newestWrites.set(write.key, write);
+  return newestWrites;
 }
 
 /** Returns the timestamps at which to read upstream and downstream in order to check the claim that they are equal. */
@@ -80,20 +80,25 @@ export function compareReplicatedKeys(
 ): KeyComparisonRow[] {
   const writes = writesOf(records, now);
   const [upTo, asOf] = boundsOf(claim, records, now);
-  const [here, there] = [newest(writes, 'upstream', upTo), newest(writes, 'recovery', asOf)];
-  return [...new Set([...here.keys(), ...there.keys()])].sort().flatMap((key): KeyComparisonRow[] => {
-    const [original, copy] = [here.get(key), there.get(key)];
-    const version = original ?? copy;
-    // Skip rows that belong to the downstream cluster itself, such as the table of syncpoints.
-    if (version === undefined || (original === undefined && version.sourceTs === TS_ZERO)) return [];
-    const found = copy?.value ?? null;
-    // The downstream copy may legitimately be newer than the checkpoint.
-    const isAhead = claim.is === 'checkpoint' && copy !== undefined && copy.sourceTs > (original?.ts ?? 0);
-    const promised = isAhead ? found : (original?.value ?? null);
-    const present = promised === null ? 'extra' : 'stale';
-    const wrong = found === null ? 'missing' : present;
-    return [{ key, promised, found, status: promised === found ? 'equal' : wrong }];
-  });
+  const [upstreamWrites, recoveryWrites] = [
+    newest(writes, 'upstream', upTo),
+    newest(writes, 'recovery', asOf),
+  ];
+  return [...new Set([...upstreamWrites.keys(), ...recoveryWrites.keys()])]
+    .sort()
+    .flatMap((key): KeyComparisonRow[] => {
+      const [original, copy] = [upstreamWrites.get(key), recoveryWrites.get(key)];
+      const version = original ?? copy;
+      // Skip rows that belong to the downstream cluster itself, such as the table of syncpoints.
+      if (version === undefined || (original === undefined && version.sourceTs === TS_ZERO)) return [];
+      const copiedValue = copy?.value ?? null;
+      // The downstream copy may legitimately be newer than the checkpoint.
+      const isAhead = claim.is === 'checkpoint' && copy !== undefined && copy.sourceTs > (original?.ts ?? 0);
+      const promised = isAhead ? copiedValue : (original?.value ?? null);
+      const present = promised === null ? 'extra' : 'stale';
+      const wrong = copiedValue === null ? 'missing' : present;
+      return [{ key, promised, found: copiedValue, status: promised === copiedValue ? 'equal' : wrong }];
+    });
 }
 
 export function replicatedRowsEvidence(
@@ -127,15 +132,15 @@ export function downstreamBankSumEvidence(records: readonly TraceRecord[]): Valu
     if (write.cluster === 'upstream' && !opened.has(write.key)) opened.set(write.key, write);
   const right = sumOf(opened.values());
   const copies = writes.filter(({ cluster }) => cluster === 'recovery').sort((a, b) => a.ts - b.ts);
-  const held = new Map<string, Write>();
+  const writesByKey = new Map<string, Write>();
   // The keys of the newest transactions may not all be committed yet.
   const settled = (records.at(-1)?.at ?? 0) - COMMIT_US;
   let worst: { readonly at: SimTime; readonly sum: number } | null = null;
   for (const [i, write] of copies.entries()) {
     if (write.at > settled) break;
-    held.set(write.key, write);
-    if (copies[i + 1]?.ts === write.ts || held.size < opened.size) continue;
-    const sum = sumOf(held.values());
+    writesByKey.set(write.key, write);
+    if (copies[i + 1]?.ts === write.ts || writesByKey.size < opened.size) continue;
+    const sum = sumOf(writesByKey.values());
     if (worst === null || Math.abs(sum - right) >= Math.abs(worst.sum - right)) worst = { at: write.at, sum };
   }
   return valueEqualityEvidence(

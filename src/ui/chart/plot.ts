@@ -15,8 +15,8 @@ export function yOfValue({ box, scale, padding = NO_PADDING }: ValueAxis, value:
 export function plotShapes(plot: Plot, axis: TimeAxis, colours: Palette): Shape[] {
   const { box, hasPanel = false, notes = [] } = plot;
   const { labels, lines } = gridOf(plot, colours);
-  const drawn = [...lines, ...plot.layers.flatMap((layer) => layerShapes(layer, plot, axis))];
-  return [...labels, ...(hasPanel ? [roundedPanelShape(box, 8, colours.panel, drawn)] : drawn), ...notes];
+  const shapes = [...lines, ...plot.layers.flatMap((layer) => layerShapes(layer, plot, axis))];
+  return [...labels, ...(hasPanel ? [roundedPanelShape(box, 8, colours.panel, shapes)] : shapes), ...notes];
 }
 
 function gridOf(plot: Plot, colours: Palette): { labels: Shape[]; lines: Shape[] } {
@@ -76,6 +76,6 @@ function layerShapes(layer: PlotLayer, plot: Plot, axis: TimeAxis): Shape | Shap
 /** Returns an area's outline: forward along the samples, and back along the base. */
 function outlineOf(samples: readonly Sample[], base: number | readonly Sample[]): Sample[] {
   if (typeof base !== 'number') return [...samples, ...base.toReversed()];
-  const ends = [...samples.slice(-1), ...samples.slice(0, 1)];
-  return [...samples, ...ends.map(({ at }) => ({ at, value: base }))];
+  const endSamples = [...samples.slice(-1), ...samples.slice(0, 1)];
+  return [...samples, ...endSamples.map(({ at }) => ({ at, value: base }))];
 }

@@ -57,7 +57,8 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
   });
   const [linkError, setLinkError] = useState(start.ok ? null : start.error);
   const stop = () => store.getState().variant?.stop();
-  const run = (wanted: VariantChanges, to: string) => startComparison(page, scenario, wanted, to);
+  const run = (variantChanges: VariantChanges, to: string) =>
+    startComparison(page, scenario, variantChanges, to);
   const isEmpty = formatChanges(changes) === '';
 
   const change = (next: VariantChanges) => {

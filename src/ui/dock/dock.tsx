@@ -12,28 +12,28 @@ import { DockToolPane } from './tool.tsx';
  * of a selection is shown beside the open tool.
  */
 export function Dock() {
-  const shown = useUi((state) => state.tool);
+  const openTool = useUi((state) => state.tool);
   const hasSelection = useUi((state) => state.selection !== null);
   const height = useDockPx();
   const displayMode = useDisplayMode(height);
   const { isPhone } = displayMode;
-  const isSplit = hasSelection && !isPhone && shown !== null && shown !== 'inspector';
+  const isSplit = hasSelection && !isPhone && openTool !== null && openTool !== 'inspector';
   return (
     <section
       className="dock"
       style={{ ...cssScaleUnitStyle(displayMode), height }}
       aria-label={say.dock.title}
       data-view="details"
-      data-open={shown !== null || undefined}
+      data-open={openTool !== null || undefined}
       data-resting={(displayMode.isTalk && displayMode.isStill) || undefined}
     >
       <h2 className="sr-only">{say.dock.title}</h2>
-      {shown !== null && <Splitter />}
-      <Tabs shown={shown} isPhone={isPhone} />
+      {openTool !== null && <Splitter />}
+      <Tabs shown={openTool} isPhone={isPhone} />
       {!isPhone && <RunTimelineStrip />}
-      {shown !== null && (
-        <div id="dock-tool" role="tabpanel" aria-label={say.dock.tools[shown]} className="dock-tool">
-          <DockToolPane id={shown} />
+      {openTool !== null && (
+        <div id="dock-tool" role="tabpanel" aria-label={say.dock.tools[openTool]} className="dock-tool">
+          <DockToolPane id={openTool} />
         </div>
       )}
       {isSplit && (

@@ -141,9 +141,9 @@ function paintBoundaries(
     let since = -1;
     for (let column = 0; column <= heat.columns; column++) {
       const index = column * heat.bands + b;
-      const apart = column < heat.columns && heat.regions[index] !== heat.regions[index - 1];
-      if (apart && since < 0) since = column;
-      if (!apart && since >= 0) {
+      const isRegionBoundary = column < heat.columns && heat.regions[index] !== heat.regions[index - 1];
+      if (isRegionBoundary && since < 0) since = column;
+      if (!isRegionBoundary && since >= 0) {
         ctx.moveTo(plot.x + since * columnW, y);
         ctx.lineTo(plot.x + column * columnW, y);
         since = -1;

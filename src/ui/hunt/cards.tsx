@@ -168,15 +168,15 @@ const TRIED_MAX = 9;
  */
 function Tried({ actions }: { actions: CountsByName }) {
   const counts = Object.entries(actions).sort(([, a], [, b]) => b - a);
-  const most = counts[0]?.[1];
-  if (most === undefined) return null;
+  const topCount = counts[0]?.[1];
+  if (topCount === undefined) return null;
   return (
     <>
       <ol className="hunt-tried">
         {counts.slice(0, TRIED_MAX).map(([name, count]) => (
           <li key={name}>
             <code>{name}</code>
-            <i style={{ width: `${(40 * count) / most}%` }} />
+            <i style={{ width: `${(40 * count) / topCount}%` }} />
             <span className="num">{count}</span>
           </li>
         ))}
@@ -219,11 +219,11 @@ export function FailureCard({ shown: { state, picture, plan } }: { shown: HuntSe
   const finding = state.shrunk?.finding;
   const says = picture?.says ?? finding?.says ?? null;
   const { goal } = plan;
-  const found =
+  const findingText =
     finding?.check === GOAL_MET_CHECK_ID && goal.on === 'lag'
       ? words.above(say.hunt.goal.lags[goal.of], goal.aboveMs / 1_000)
       : finding?.words;
-  const what = says === null ? found : tell(says);
+  const description = says === null ? findingText : tell(says);
   return (
     <Card
       number={3}
@@ -238,9 +238,9 @@ export function FailureCard({ shown: { state, picture, plan } }: { shown: HuntSe
             <StoryDiagram picture={picture.shown.picture} />
           ))}
       </div>
-      {what !== undefined && (
-        <p className="hunt-damage" title={what}>
-          {what}
+      {description !== undefined && (
+        <p className="hunt-damage" title={description}>
+          {description}
         </p>
       )}
       {state.shrunk !== null && <Noticed shrunk={state.shrunk} />}

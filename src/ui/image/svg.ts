@@ -141,12 +141,12 @@ function strokeOf(colour: string, thick: number, kind = 'solid'): Record<string,
 
 function drawBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration, into: Element): void {
   const radius = Math.min(parseFloat(style.borderTopLeftRadius), width / 2, height / 2);
-  const grown = (by: number) => ({
-    x: x - by,
-    y: y - by,
-    width: width + 2 * by,
-    height: height + 2 * by,
-    rx: Math.max(0, radius + by),
+  const grown = (marginPx: number) => ({
+    x: x - marginPx,
+    y: y - marginPx,
+    width: width + 2 * marginPx,
+    height: height + 2 * marginPx,
+    rx: Math.max(0, radius + marginPx),
   });
   const ring = (offset: number, colour: string, thick: number, kind?: string) =>
     add(into, 'rect', { ...grown(offset + thick / 2), ...strokeOf(colour, thick, kind) });
@@ -231,14 +231,14 @@ function drawText(node: Text, parent: Element, into: Element): void {
   for (const { text, box } of lines) {
     // Take the baseline from the box's bottom: Firefox raises the top for a taller fallback font, such as the Chinese one.
     const [x, y] = [box.x, box.bottom - descent];
-    const drawn = add(into, 'text', {
+    const textElement = add(into, 'text', {
       x,
       y,
       textLength: box.width,
       fill: rgba(style.color),
       ...fontOf(style),
     });
-    drawn.textContent = style.textTransform === 'uppercase' ? text.toUpperCase() : text;
+    textElement.textContent = style.textTransform === 'uppercase' ? text.toUpperCase() : text;
     if (decorated === null) continue;
     const decoration = getComputedStyle(decorated);
     const thick = parseFloat(decoration.textDecorationThickness) || 1;

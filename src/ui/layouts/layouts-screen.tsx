@@ -169,7 +169,7 @@ function OneAtATime(view: View) {
   const [position, go] = useState(pages.indexOf('city'));
   const kind = pages[position] ?? null;
   const words = say.layouts;
-  const turn = (by: number) => go((position + by + pages.length) % pages.length);
+  const turn = (step: number) => go((position + step + pages.length) % pages.length);
   return (
     <>
       <nav className="layouts-pager" aria-label={words.pages}>
@@ -237,7 +237,7 @@ function Cells({
   if (column?.problem !== null) return null;
   const all = cellsOfKind(column, kind);
   if (all.length === 0) return <p className="layouts-none">{words.lacks(kind)}</p>;
-  const known = all.flatMap(({ cell }) => cell ?? []);
+  const finishedCells = all.flatMap(({ cell }) => cell ?? []);
   const button = (cell: LayoutFailureResult) => {
     const { id } = cell.failure;
     const place = failurePlaceName(column.layout, cell.failure);
@@ -258,7 +258,7 @@ function Cells({
     </p>
   );
   if (isListed) return all.map(({ failure, cell }) => (cell === null ? waiting(failure.id) : button(cell)));
-  const worst = known.length === all.length ? worstLayoutFailureResult(known) : undefined;
+  const worst = finishedCells.length === all.length ? worstLayoutFailureResult(finishedCells) : undefined;
   return worst === undefined ? waiting(kind) : button(worst);
 }
 

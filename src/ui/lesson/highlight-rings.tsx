@@ -36,9 +36,9 @@ export function HighlightRings({ target }: { target: string | undefined }) {
       // Scroll the element into view only when the layout has changed, so that the user can scroll away.
       const before = layout;
       // On a phone the run with the rule lies below the one without it. Show as much of it as leaves the highlight in view.
-      const wanted = [screen.querySelector('[data-side=safe]'), all[0]].flatMap((each) => each ?? []);
-      layout = wanted.flatMap(layoutAround);
-      if (!isDeepEqual(layout, before)) for (const each of wanted) reveal(each, RING_PX);
+      const targetElements = [screen.querySelector('[data-side=safe]'), all[0]].flatMap((each) => each ?? []);
+      layout = targetElements.flatMap(layoutAround);
+      if (!isDeepEqual(layout, before)) for (const each of targetElements) reveal(each, RING_PX);
     };
     const update = () => {
       point(refs.flatMap((ref) => named(screen, ref)));
@@ -117,17 +117,17 @@ function boxOf(element: Element): Rect {
 
 /** Adds a box to the highlight rings, merging rings that would touch into one. */
 function merged(rings: readonly Rect[], box: Rect): Rect[] {
-  const near = rings.find((ring) => overlaps(inflateRect(ring, 2 * RING_PX), box));
-  if (near === undefined) return [...rings, box];
-  const [x, y] = [Math.min(near.x, box.x), Math.min(near.y, box.y)];
-  const both = rect(
+  const nearbyRing = rings.find((ring) => overlaps(inflateRect(ring, 2 * RING_PX), box));
+  if (nearbyRing === undefined) return [...rings, box];
+  const [x, y] = [Math.min(nearbyRing.x, box.x), Math.min(nearbyRing.y, box.y)];
+  const mergedBox = rect(
     x,
     y,
-    Math.max(near.x + near.w, box.x + box.w) - x,
-    Math.max(near.y + near.h, box.y + box.h) - y,
+    Math.max(nearbyRing.x + nearbyRing.w, box.x + box.w) - x,
+    Math.max(nearbyRing.y + nearbyRing.h, box.y + box.h) - y,
   );
   return merged(
-    rings.filter((ring) => ring !== near),
-    both,
+    rings.filter((ring) => ring !== nearbyRing),
+    mergedBox,
   );
 }

@@ -63,10 +63,10 @@ function chainTo(
 }
 
 function effectsOf(items: readonly SpaceTimeItem[], chosen: number, index: number): Set<number> {
-  const made = new Set([chosen]);
-  for (const item of items.slice(index + 1)) if (made.has(item.cause)) made.add(item.seq);
-  made.delete(chosen);
-  return made;
+  const causedSeqs = new Set([chosen]);
+  for (const item of items.slice(index + 1)) if (causedSeqs.has(item.cause)) causedSeqs.add(item.seq);
+  causedSeqs.delete(chosen);
+  return causedSeqs;
 }
 
 /**

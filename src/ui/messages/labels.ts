@@ -22,8 +22,8 @@ function plain(kind: string): string {
  */
 export function messageContentLabel({ what, of }: Pick<MessageContent, 'what' | 'of'>): string {
   const { labels, subjects, comma } = messageStrings();
-  const about = of.map((each) => subjects[each] ?? plain(withDisplayNames(each))).join(comma);
-  return labels[what]?.replace('{}', () => about) ?? plain(what);
+  const subjectText = of.map((each) => subjects[each] ?? plain(withDisplayNames(each))).join(comma);
+  return labels[what]?.replace('{}', () => subjectText) ?? plain(what);
 }
 
 export function timerName(kind: string): string {

@@ -114,9 +114,9 @@ function leadingLanes(rows: readonly ProcessRow[]): ProcessRow[] {
 
 export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
   const { diagram, filter, replicas, width } = input;
-  const known = new Set(input.processes.map(({ id }) => id));
+  const processIds = new Set(input.processes.map(({ id }) => id));
   const messages = filteredMessages(diagram, filter).filter(
-    ({ from, to }) => known.has(from) && known.has(to),
+    ({ from, to }) => processIds.has(from) && processIds.has(to),
   );
   const isNarrowed = filter.region !== null || filter.process !== null;
   const involved = new Set([
@@ -132,11 +132,12 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
   const rows = ordered.filter(
     (row) => membersOf(row)[0] === row.id && (!isNarrowed || membersOf(row).some((id) => involved.has(id))),
   );
-  const leading = leadingLanes(rows);
+  const leadingRows = leadingLanes(rows);
   // Streaming clusters are always on top. The stores move there if they would not all be visible without scrolling.
-  const isHidden = TOP + LANE_MIN * (rows.findLastIndex((row) => leading.includes(row)) + 1) > input.height;
-  if (isHidden || leading[0]?.kind === 'stream-meta')
-    rows.splice(0, rows.length, ...new Set([...leading, ...rows]));
+  const isHidden =
+    TOP + LANE_MIN * (rows.findLastIndex((row) => leadingRows.includes(row)) + 1) > input.height;
+  if (isHidden || leadingRows[0]?.kind === 'stream-meta')
+    rows.splice(0, rows.length, ...new Set([...leadingRows, ...rows]));
   const pitch = clamp((input.height - TOP - 2) / Math.max(1, rows.length), LANE_MIN, LANE_MAX);
   const lanes = rows.map((row, index): ProcessLane => ({
     row,
@@ -184,7 +185,7 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
     right: Math.max(LANE_LABEL_WIDTH + 40, width - RIGHT),
     top: TOP,
     height: Math.max(input.height, TOP + pitch * rows.length + 2),
-    neededHeight: TOP + LANE_MIN * leading.length + 2,
+    neededHeight: TOP + LANE_MIN * leadingRows.length + 2,
     to: diagram.to,
     x: scale.x,
   };
@@ -197,25 +198,25 @@ function stretchesOf(
 ) {
   if (replicas.length === 0) return [];
   const roles = replicas.flatMap(({ process, ...present }) => {
-    const changes = notes.flatMap(({ at, process: by, event }) =>
-      by === process && at <= cursor && event.kind === 'raft.role-changed'
+    const changes = notes.flatMap(({ at, process: noteProcess, event }) =>
+      noteProcess === process && at <= cursor && event.kind === 'raft.role-changed'
         ? [{ at, role: event.role, term: event.term }]
         : [],
     );
     // A replica's role before its first change in the time range is unknown, so no bar is drawn for that period.
-    const known = changes.length === 0 ? [{ at: diagram.from, ...present }] : changes;
+    const roleChanges = changes.length === 0 ? [{ at: diagram.from, ...present }] : changes;
     const crashAfter = (from: SimTime) =>
       notes.find(
         ({ at, process: by, event }) => by === process && at >= from && event.kind === 'process.crashed',
       )?.at ?? Infinity;
-    return known.flatMap(({ at, role, term }, i) =>
+    return roleChanges.flatMap(({ at, role, term }, i) =>
       role === 'follower'
         ? []
         : [
             {
               process,
               from: at,
-              to: Math.min(known[i + 1]?.at ?? cursor, changes.length === 0 ? cursor : crashAfter(at)),
+              to: Math.min(roleChanges[i + 1]?.at ?? cursor, changes.length === 0 ? cursor : crashAfter(at)),
               role: { name: role, term },
             },
           ],
@@ -224,10 +225,10 @@ function stretchesOf(
   const items = new Map(diagram.items.map((item) => [item.seq, item]));
   const disks = [...new Set(messages.map(({ cause }) => cause))].flatMap((seq) => {
     const done = items.get(seq);
-    const begun = done?.type === 'disk' ? items.get(done.cause) : undefined;
-    return done === undefined || begun === undefined
+    const startItem = done?.type === 'disk' ? items.get(done.cause) : undefined;
+    return done === undefined || startItem === undefined
       ? []
-      : [{ process: done.process, from: begun.at, to: done.at, role: null }];
+      : [{ process: done.process, from: startItem.at, to: done.at, role: null }];
   });
   return [...disks, ...roles];
 }
@@ -261,11 +262,11 @@ const STEPS: readonly number[] = [
 /** Returns the arrow that passes closest to `point`, or null if none is within a few pixels. */
 export function arrowAt(layout: SpaceTimeLayout, point: Point): SpaceTimeArrow | null {
   let best: SpaceTimeArrow | null = null;
-  let least = 6;
+  let minDistance = 6;
   for (const arrow of layout.arrows) {
     const distance = distanceTo(arrow, point);
-    if (distance < least) {
-      least = distance;
+    if (distance < minDistance) {
+      minDistance = distance;
       best = arrow;
     }
   }
@@ -274,11 +275,11 @@ export function arrowAt(layout: SpaceTimeLayout, point: Point): SpaceTimeArrow |
 
 export function eventMarkAt(layout: SpaceTimeLayout, point: Point): EventMark | null {
   let best: EventMark | null = null;
-  let least = 8;
+  let minDistance = 8;
   for (const mark of layout.notes) {
     const distance = Math.hypot(mark.point.x - point.x, mark.point.y - point.y) - (mark.major ? 2 : 0);
-    if (distance < least) {
-      least = distance;
+    if (distance < minDistance) {
+      minDistance = distance;
       best = mark;
     }
   }

@@ -59,12 +59,12 @@ export function paintSpaceTime(
   ctx.clip();
   const crowd = layout.arrows.length > CROWD ? Math.max(0.28, CROWD / layout.arrows.length) : 1;
   // The areas that labels must avoid: the bars, and the marks of major events.
-  const taken = [
+  const occupiedBoxes = [
     ...layout.bars.map(boxOf),
     ...layout.notes.filter(({ major }) => major).map(({ point }) => rect(point.x - 3, point.y - 3, 6, 6)),
   ];
   for (const bar of layout.bars.toSorted((a, b) => Number(a.role !== null) - Number(b.role !== null)))
-    paintBar(ctx, bar, colours, taken);
+    paintBar(ctx, bar, colours, occupiedBoxes);
   // Draw the highlighted arrows last, so that nothing covers them.
   const weights = layout.arrows.map((arrow) => weightOf(arrow, options, crowd));
   for (const strong of [false, true])
@@ -73,7 +73,7 @@ export function paintSpaceTime(
       if (weight !== undefined && weight.strong === strong) paintArrow(ctx, arrow, weight, colours);
     });
   if (layout.arrows.length > SPARSE_MAX && options.causality === null)
-    taken.push(...layout.arrows.flatMap(tracksOf));
+    occupiedBoxes.push(...layout.arrows.flatMap(tracksOf));
   ctx.font = cssFont(FONTS.message);
   const rankOf = ({ message }: SpaceTimeArrow) => LABEL_RANKS[message.label] ?? 0;
   for (const [index, arrow] of [...layout.arrows.entries()].sort(([, a], [, b]) => rankOf(a) - rankOf(b))) {
@@ -84,11 +84,11 @@ export function paintSpaceTime(
         layout,
         arrow,
         accent ? colours.accent : colourOf(arrow.message, colours),
-        taken,
+        occupiedBoxes,
         colours.panel,
       );
   }
-  paintNotes(ctx, layout, options, colours, taken);
+  paintNotes(ctx, layout, options, colours, occupiedBoxes);
   paintCursor(ctx, layout, options.cursor, colours);
   ctx.restore();
 }
@@ -159,14 +159,14 @@ function paintBar(ctx: CanvasContext, bar: LaneBar, colours: Palette, taken: Rec
     );
     return;
   }
-  const leads = role.name === 'leader';
-  ctx.fillStyle = leads ? colours.ink : colours.panel;
+  const isLeader = role.name === 'leader';
+  ctx.fillStyle = isLeader ? colours.ink : colours.panel;
   roundRect(ctx, box, 5);
   ctx.fill();
-  ctx.strokeStyle = leads ? colours.ink : colours.accent;
+  ctx.strokeStyle = isLeader ? colours.ink : colours.accent;
   strokeRoundRect(ctx, box, 5, 1.3);
   ctx.font = cssFont(FONTS.role);
-  ctx.fillStyle = leads ? colours.onInk : colours.accent;
+  ctx.fillStyle = isLeader ? colours.onInk : colours.accent;
   const name = say.roles[role.name];
   const words = [say.spacetime.role(name, role.term), name].find(
     (each) => textWidth(each, FONTS.role) + 8 < w,
@@ -216,8 +216,13 @@ function weightOf({ message }: SpaceTimeArrow, options: SpaceTimeOptions, crowd:
   if (region !== null) return { alpha: 0.18, width: 1, accent: false, strong: false };
   const { selectedProcess } = options;
   if (selectedProcess !== null) {
-    const own = message.from === selectedProcess || message.to === selectedProcess;
-    return { alpha: own ? 0.95 : 0.18, width: own ? 1.4 : 1, accent: false, strong: own };
+    const involvesSelection = message.from === selectedProcess || message.to === selectedProcess;
+    return {
+      alpha: involvesSelection ? 0.95 : 0.18,
+      width: involvesSelection ? 1.4 : 1,
+      accent: false,
+      strong: involvesSelection,
+    };
   }
   // A message sent after the playhead is already computed but has not happened yet, so it is drawn faint.
   if (message.sentAt > options.cursor) return { alpha: 0.2, width: 1, accent: false, strong: false };
@@ -312,16 +317,16 @@ function paintLanes(
   width: number,
 ): void {
   for (const { row, y } of layout.lanes) {
-    const chosen = row.id === options.selectedProcess;
+    const isSelected = row.id === options.selectedProcess;
     const line = Math.round(y) + 0.5;
-    if (chosen) {
+    if (isSelected) {
       ctx.fillStyle = colours.accentSoft;
       ctx.fillRect(0, y - 11, width, 22);
     }
     ctx.strokeStyle = colours.ink3;
     ctx.globalAlpha = row.health === 'up' ? 0.45 : 0.7;
     ctx.setLineDash(row.health === 'up' ? [] : [2, 4]);
-    ctx.lineWidth = chosen ? 2 : 1;
+    ctx.lineWidth = isSelected ? 2 : 1;
     ctx.beginPath();
     ctx.moveTo(layout.left, line);
     ctx.lineTo(layout.right, line);
@@ -364,8 +369,8 @@ function paintNote(
   const related =
     causality === null || causality.causes.includes(note.item) || causality.effects.has(note.item);
   ctx.globalAlpha = related ? 1 : 0.3;
-  const bad = note.event.kind === 'check.violated' || note.event.kind === 'process.crashed';
-  ctx.fillStyle = colours[firstTrueKey({ bad, ink: major }, 'ink3')];
+  const isFailure = note.event.kind === 'check.violated' || note.event.kind === 'process.crashed';
+  ctx.fillStyle = colours[firstTrueKey({ bad: isFailure, ink: major }, 'ink3')];
   ctx.beginPath();
   if (major) {
     ctx.moveTo(point.x, point.y - 5);

@@ -14,14 +14,14 @@ export function captionsValidUntil(
   scenario: ScenarioDoc,
   commands: readonly ScenarioCommand[],
 ): SimTime {
-  const same = (part: keyof ScenarioDoc) => isDeepEqual(original[part], scenario[part]);
-  if (!(['seed', 'cluster', 'config', 'limits', 'workload', 'churn'] as const).every(same)) return -1;
+  const isUnchanged = (part: keyof ScenarioDoc) => isDeepEqual(original[part], scenario[part]);
+  if (!(['seed', 'cluster', 'config', 'limits', 'workload', 'churn'] as const).every(isUnchanged)) return -1;
   const changed = [
     ...commands.filter(absentCommandPredicate(original.commands)),
     ...original.commands.filter(absentCommandPredicate(commands)),
   ];
   const first = Math.min(...changed.map(({ at }) => at));
-  return same('rules') ? first : Math.min(0, first);
+  return isUnchanged('rules') ? first : Math.min(0, first);
 }
 
 /** Returns the time from which the story view narrates the run from its trace, instead of showing the written captions. */

@@ -292,35 +292,35 @@ function sentenceOf(
 ): Draft {
   const last = must(described.at(-1), 'a command of an episode');
   const { data, reply } = last;
-  const then = (at: SimTime, words: string, tells: readonly RunProblemTopic[] = []): Draft => ({
+  const draftAt = (at: SimTime, words: string, topics: readonly RunProblemTopic[] = []): Draft => ({
     at,
     words: joined(opening, words),
-    tells,
+    tells: topics,
   });
 
   // The narration keeps reporting a violation through later scripted commands. A later action of the user gets a sentence of its own.
   const broken = newViolation(marks, episode.isMine ? episode.from : 0, now);
   if (broken !== undefined) {
     const words = say.story.broken(tell(broken.says));
-    const tells = ['promise', ...PRESENT] as const;
-    return episode.isMine ? then(broken.at, words, tells) : { at: broken.at, words, tells };
+    const topics = ['promise', ...PRESENT] as const;
+    return episode.isMine ? draftAt(broken.at, words, topics) : { at: broken.at, words, tells: topics };
   }
-  if (last.refusal !== null) return then(data.at, say.story.refused(last.refusal));
+  if (last.refusal !== null) return draftAt(data.at, say.story.refused(last.refusal));
   const recovery = recoveryOf(described, frame);
   const isFailure = hasHappened(reply, data) && last.command.do !== 'restore';
   if (recovery !== null && isOfDisaster(episode) && !isFailure)
     return { at: recoveredAt(frame), words: recovery, tells: PRESENT };
   const cancelled = operatorCancellation(data);
   if (hasHappened(cancelled, data))
-    return then(cancelled.at, say.story.gaveUp(tell(cancelled.reason), obstacleOf(episode, frame)));
-  const lasting = recovery === null ? describeBlockedWait(frame, last.command) : null;
+    return draftAt(cancelled.at, say.story.gaveUp(tell(cancelled.reason), obstacleOf(episode, frame)));
+  const blockedText = recovery === null ? describeBlockedWait(frame, last.command) : null;
   const closed = isClosed && hasMeasuredEffects(data.experiment) ? data.experiment : null;
   if (hasHappened(reply, data) && !isCostly(closed, frame))
-    return { ...then(reply.at, reply.words), isOfLastClick: isClosed };
+    return { ...draftAt(reply.at, reply.words), isOfLastClick: isClosed };
   const catchUp = catchUpSentence(episode, described, opening, closed);
   if (catchUp !== null) return catchUp;
   if (closed !== null) return measuredSentence(episode, described, opening, closed, recovery !== null);
-  if (lasting !== null) return then(data.at, lasting, PRESENT);
+  if (blockedText !== null) return draftAt(data.at, blockedText, PRESENT);
   const draft = meanwhile(last, recovery !== null);
   return { ...draft, words: joined(opening, draft.words) };
 }
@@ -385,16 +385,17 @@ function closingSentence(
   );
   // Leave out the causes of waits that are still going on, since the following sentence names them.
   const next = describeCurrentWait(frame, last.command) ?? '';
-  const over = causes.filter((cause) => !next.includes(markUpEntityNames(cause)));
-  const why = over.length === 0 ? '' : markUpEntityNames(say.story.effects.because(over));
-  return joined(joined(all, closingWords(described, closed)), why);
+  const endedCauses = causes.filter((cause) => !next.includes(markUpEntityNames(cause)));
+  const reasonText =
+    endedCauses.length === 0 ? '' : markUpEntityNames(say.story.effects.because(endedCauses));
+  return joined(joined(all, closingWords(described, closed)), reasonText);
 }
 
 /** Returns the first violation of a kind that the run did not have before `from`. A repeated violation would read as the click's effect. */
 function newViolation(marks: readonly TimeAxisMark[], from: SimTime, now: SimTime): TimeAxisMark | undefined {
   const violations = marks.filter(({ kind, at }) => kind === 'violation' && at <= now);
-  const known = new Set(violations.filter(({ at }) => at < from).map(({ says }) => says[0]));
-  return violations.find(({ says }) => !known.has(says[0]));
+  const earlierKinds = new Set(violations.filter(({ at }) => at < from).map(({ says }) => says[0]));
+  return violations.find(({ says }) => !earlierKinds.has(says[0]));
 }
 
 /**
@@ -461,14 +462,14 @@ function closingWords(described: readonly DescribedCommand[], experiment: Measur
   if (experiment.isPending && experiment.effects.length + experiment.pair.retries.length === 0)
     return say.story.unfinished((experiment.closedAt ?? now) - at);
   if (last.command.do === 'setLoad' && !hasCost(experiment)) return harmlessLoadText(last.data);
-  const alone = described.length === 1;
-  const tookUs = alone && last.doneAt !== undefined ? last.doneAt - at : null;
-  const tested = alone || !hasCost(experiment) ? testWriteResult(last) : undefined;
+  const isOnlyCommand = described.length === 1;
+  const tookUs = isOnlyCommand && last.doneAt !== undefined ? last.doneAt - at : null;
+  const tested = isOnlyCommand || !hasCost(experiment) ? testWriteResult(last) : undefined;
   const effects = effectText(experiment, frame, {
     tookUs,
     isMine,
     design,
-    clientZone: alone && tested === undefined ? clientZoneOf(last) : null,
+    clientZone: isOnlyCommand && tested === undefined ? clientZoneOf(last) : null,
   });
   return joined(tested?.words ?? '', effects);
 }

@@ -65,8 +65,8 @@ function queuedSince(view: string, stream: string, data: CommandNarrationData): 
     'stream.passed',
     (event) => event.stream === stream && event.view === view,
   );
-  const isPassed = (epoch: number, by: number) =>
-    passed.some((event) => event.epoch >= epoch && event.at <= by);
+  const isPassed = (epoch: number, deadline: number) =>
+    passed.some((event) => event.epoch >= epoch && event.at <= deadline);
   return sent.find(({ at }, i) => i > 0 && !isPassed(sent[i - 1]?.epoch ?? 0, at))?.at ?? Infinity;
 }
 
@@ -97,8 +97,12 @@ export function unregisterNodeProtocolSteps(
   data: CommandNarrationData,
 ): ProtocolStep[] {
   const moves = viewMoveProtocolSteps(process, data);
-  const back = firstEventSinceCommand(data, 'stream.running', ({ at }) => at >= (moves[0]?.at ?? Infinity));
-  return [...moves, ...protocolStepIfFound(say.story.steps.viewsRun, back)];
+  const resumeEvent = firstEventSinceCommand(
+    data,
+    'stream.running',
+    ({ at }) => at >= (moves[0]?.at ?? Infinity),
+  );
+  return [...moves, ...protocolStepIfFound(say.story.steps.viewsRun, resumeEvent)];
 }
 
 /** Returns the steps in which the leader changed its route to a replica (through an agent, or direct), once for each replica and route. */

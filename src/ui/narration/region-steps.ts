@@ -16,14 +16,14 @@ const BURST_US = 50_000;
 /** Finds the milestone events of a Region split, as far as the trace has them. */
 export function splitEventsOf({ region }: ActionOf['splitRegion'], data: CommandNarrationData) {
   const proposed = firstEventSinceCommand(data, 'region.split-proposed', (event) => event.region === region);
-  const fresh = proposed?.newRegion ?? 0;
+  const newRegionId = proposed?.newRegion ?? 0;
   const cut = firstEventSinceCommand(
     data,
     'region.updated',
-    (event) => event.region === fresh && event.reason === 'split-new',
+    (event) => event.region === newRegionId && event.reason === 'split-new',
   );
-  const elected = leaderOf(data, fresh);
-  return { proposed, cut, elected, ready: readyAfter(data, fresh, elected, elected?.store) };
+  const elected = leaderOf(data, newRegionId);
+  return { proposed, cut, elected, ready: readyAfter(data, newRegionId, elected, elected?.store) };
 }
 
 export function mergeEventsOf({ region }: ActionOf['mergeRegion'], data: CommandNarrationData) {
@@ -45,13 +45,13 @@ export function leaderTransferEventsOf(
     'raft.transfer-started',
     (event) => event.region === region && event.to === store,
   );
-  const asks = firstEventSinceCommand(
+  const candidacy = firstEventSinceCommand(
     data,
     'raft.role-changed',
     (event) => event.region === region && event.store === store && event.role === 'candidate',
   );
   const elected = leaderOf(data, region, store);
-  return { told: firstEvent, asks, elected, ready: readyAfter(data, region, elected, store) };
+  return { told: firstEvent, asks: candidacy, elected, ready: readyAfter(data, region, elected, store) };
 }
 
 export function splitProtocolSteps(
@@ -178,11 +178,11 @@ function capturesFollow(
     (event) => event.region === region && event.at >= (after?.at ?? Infinity),
   );
   const last = scans.findLast(({ at }) => at < (scans[0]?.at ?? 0) + BURST_US);
-  const asked = firstEventSinceCommand(
+  const subscribeEvent = firstEventSinceCommand(
     data,
     'cdc.subscribed',
     ({ requestId }) => requestId === last?.requestId,
   );
   const step = expectedProtocolStep(say.story.steps.capturesFollow, last);
-  return [asked === undefined ? step : { ...step, beganAt: asked.at }];
+  return [subscribeEvent === undefined ? step : { ...step, beganAt: subscribeEvent.at }];
 }

@@ -17,7 +17,7 @@ export function worstProblemOfRun(outcome: Outcome): RunProblem | null {
   if (outcome.result === 'broken') return { topic: 'promise', words: say.outcome.troubles.broken };
   if (outcome.result !== 'degraded') return null;
   const { failed, failedReads } = outcome.service;
-  const found: readonly (readonly [RunProblemTopic, string | null])[] = [
+  const problemTexts: readonly (readonly [RunProblemTopic, string | null])[] = [
     ['service', stallWords(outcome)],
     ['delivery', deliveryWords(outcome)],
     ['data', damageWords(outcome)],
@@ -25,7 +25,7 @@ export function worstProblemOfRun(outcome: Outcome): RunProblem | null {
     ['service', failedReads > 0 ? tell(['outcome.reads-failed', failedReads]) : null],
     ['reads', describeReadClientProblem(outcome)],
   ];
-  for (const [topic, words] of found) if (words !== null) return { topic, words };
+  for (const [topic, words] of problemTexts) if (words !== null) return { topic, words };
   return null;
 }
 
@@ -43,8 +43,8 @@ export function describeReadClientProblem({ result, reads }: Outcome): string | 
 /** Appends the read clients' trouble to a text, unless the text has it already. */
 export function appendReadProblems(words: string, outcome: Outcome): string {
   const reads = describeReadClientProblem(outcome);
-  const waits = outcome.reads?.waits ?? [];
-  const isReported = waits.length > 0 && waits.every(({ reader }) => words.includes(`“${reader}”`));
+  const readWaits = outcome.reads?.waits ?? [];
+  const isReported = readWaits.length > 0 && readWaits.every(({ reader }) => words.includes(`“${reader}”`));
   if (reads === null || words.endsWith(reads) || isReported) return words;
   return words === '' ? reads : `${words}${say.story.space}${reads}`;
 }

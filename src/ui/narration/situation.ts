@@ -18,8 +18,8 @@ import { describeReadClientProblem } from './run-problems.ts';
 
 /** Describes a wait that will not end until somebody acts; null if there is none. */
 export function describeBlockedWait(frame: Frame, narrated?: Action): string | null {
-  const waits = currentWaitsOf(frame.outcome).filter(({ cause }) => blocksUntilUserActs(cause));
-  return gravest(waits, frame, narrated) ?? describePdOutage(frame);
+  const blockedWaiters = currentWaitsOf(frame.outcome).filter(({ cause }) => blocksUntilUserActs(cause));
+  return gravest(blockedWaiters, frame, narrated) ?? describePdOutage(frame);
 }
 
 /** Describes the loss of PD, if it lasts until somebody acts; else null. Cached timestamps may hide that loss from every write. */
@@ -37,12 +37,12 @@ export function describePdOutage(frame: Frame): string | null {
  * named.
  */
 export function describeCurrentWait(frame: Frame, narrated?: Action): string | null {
-  const waits = currentWaitsOf(frame.outcome);
-  if (waits.length === 0) return null;
-  const lasting = waits.filter(({ cause }) => !isPassing(cause, narrated));
+  const waiters = currentWaitsOf(frame.outcome);
+  if (waiters.length === 0) return null;
+  const lastingWaiters = waiters.filter(({ cause }) => !isPassing(cause, narrated));
   return (
     describeBlockedWait(frame, narrated) ??
-    gravest(lasting, frame, narrated) ??
+    gravest(lastingWaiters, frame, narrated) ??
     viewsWaitingOnSlowViewText(narrated, frame)
   );
 }
@@ -77,34 +77,41 @@ function gravest(
 ): string | null {
   // Report refused writes first: they are worse than any wait.
   const refusal = waits.find(({ refused }) => refused);
-  const own =
+  const narratedWaiter =
     refusal === undefined ? narrated && waits.find(({ cause }) => isRootOf(narrated, cause)) : undefined;
   // Prefer other waits to that of a client which something else has stopped. That wait would read as the action's effect, and hide the real
   // effect.
-  const first = refusal ?? own ?? (narrated && waits.find((each) => !isClientStopped(each))) ?? waits[0];
+  const first =
+    refusal ?? narratedWaiter ?? (narrated && waits.find((each) => !isClientStopped(each))) ?? waits[0];
   if (first === undefined) return null;
   const all = currentWaitsOf(frame.outcome).filter(({ what }) => what[0] === first.what[0]);
-  const alike = all.filter(
+  const similarWaiters = all.filter(
     ({ cause, refused }) => cause.end === first.cause.end && refused === first.refused,
   );
   // Any one of several repairs would give a majority back, so waits with the same root may name different ones.
-  const same = all.filter(
+  const sameCauseWaiters = all.filter(
     (each) =>
       isDeepEqual(each.cause.says, first.cause.says) &&
-      (alike.includes(each) || (first.cause.says[0] === 'cause.several' && each.refused === first.refused)),
+      (similarWaiters.includes(each) ||
+        (first.cause.says[0] === 'cause.several' && each.refused === first.refused)),
   );
   // Waits for the same end are told as one, although each Region or reader has a root of its own. A root that needs repair is still named.
   const { end } = first.cause;
   const isJoined =
-    end !== 'step' && (own ?? refusal) === undefined && isJoinable(first) && alike.length > same.length;
-  const group = isJoined ? alike : same;
+    end !== 'step' &&
+    (narratedWaiter ?? refusal) === undefined &&
+    isJoinable(first) &&
+    similarWaiters.length > sameCauseWaiters.length;
+  const group = isJoined ? similarWaiters : sameCauseWaiters;
   const wait = { ...first, what: waiterOfAll(first, group) };
   const words = isJoined
     ? markUpEntityNames(describeCause(['wait.for', wait.what, [`end.${end}`]], frame))
-    : describeOneWait(wait, frame, own !== undefined);
+    : describeOneWait(wait, frame, narratedWaiter !== undefined);
   const others = all.filter((each) => !group.includes(each) && !isPassing(each.cause, narrated));
-  const rest = regionsOf(others).filter((id) => !regionsOf(group).includes(id));
-  return rest.length === 0 ? words : `${words}${say.story.space}${say.story.situations.alsoWaiting(rest)}`;
+  const otherRegionIds = regionsOf(others).filter((id) => !regionsOf(group).includes(id));
+  return otherRegionIds.length === 0
+    ? words
+    : `${words}${say.story.space}${say.story.situations.alsoWaiting(otherRegionIds)}`;
 }
 
 function isJoinable({ what, cause }: WaiterWithCause): boolean {

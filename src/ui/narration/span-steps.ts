@@ -69,8 +69,8 @@ function stepsOf(
   data: CommandNarrationData,
   isOwn: (change: TimedEvent<'span.state-changed'>) => boolean,
 ): ProtocolStep[] {
-  const own = filterNarrationRecords(data, ({ at, event }) =>
+  const spanData = filterNarrationRecords(data, ({ at, event }) =>
     event.kind === 'span.state-changed' ? isOwn({ ...event, at }) : event.kind === 'cdc.initialized',
   );
-  return spanTakeoverProtocolSteps(own, 0, []);
+  return spanTakeoverProtocolSteps(spanData, 0, []);
 }

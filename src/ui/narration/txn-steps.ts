@@ -27,16 +27,19 @@ export function describeTxnStatement(action: Statement): string {
 export function txnStatementProtocolSteps(action: Statement, data: CommandNarrationData): ProtocolStep[] {
   const words = say.txn.steps;
   const answers = answersTo(action.txn, data);
-  const own = answerTo(action, data);
-  const earlier = (['txnBegin', 'txnUpdate'] as const).flatMap((kind) => {
+  const ownAnswer = answerTo(action, data);
+  const earlierSteps = (['txnBegin', 'txnUpdate'] as const).flatMap((kind) => {
     const found = answers.find((answer) => isOf(kind, answer));
     return found === undefined || kind === action.do || isFailure(found)
       ? []
       : [expectedProtocolStep(words[kind], found)];
   });
   return [
-    ...(action.do === 'txnBegin' ? [] : earlier),
-    expectedProtocolStep(own !== undefined && isFailure(own) ? words.failed : words[action.do], own),
+    ...(action.do === 'txnBegin' ? [] : earlierSteps),
+    expectedProtocolStep(
+      ownAnswer !== undefined && isFailure(ownAnswer) ? words.failed : words[action.do],
+      ownAnswer,
+    ),
   ];
 }
 
@@ -60,8 +63,10 @@ export function txnProgressText(described: readonly CommandWithData[]): string {
   if (first === undefined || last === undefined || last.data.frame.transactions === null) return '';
   const { command, data } = last;
   if (isStatement(command)) return answerWords(command, data);
-  const left = described.some((each) => isClientKill(each.command)) ? locksWithoutClient(data.frame) : 0;
-  if (left > 0) return say.txn.outcome.left(left);
+  const orphanLockCount = described.some((each) => isClientKill(each.command))
+    ? locksWithoutClient(data.frame)
+    : 0;
+  if (orphanLockCount > 0) return say.txn.outcome.left(orphanLockCount);
   return outcomeOfLocks(
     first.data,
     described.some((each) => MOVES_LOCKS.has(each.command.do)),
@@ -75,12 +80,12 @@ function isClientKill(action: Action): boolean {
 /** Counts the locks whose transaction has no client. A lock in the Raft log counts once, however many replicas have it. */
 function locksWithoutClient({ transactions, regions }: Frame): number {
   const { open = [], locks = [] } = transactions ?? {};
-  const left = locks.filter(
+  const orphanLocks = locks.filter(
     ({ startTs, store, region }) =>
       !open.some((txn) => txn.startTs === startTs) &&
       regions.find(({ id }) => id === region)?.leader === store,
   );
-  return left.reduce((sum, { count }) => sum + count, 0);
+  return orphanLocks.reduce((sum, { count }) => sum + count, 0);
 }
 
 function isStatement(action: Action): action is Statement {
@@ -109,14 +114,14 @@ function answerWords(action: Statement, data: CommandNarrationData): string {
 /** Describes which locks were moved or lost. That happens only to locks in a leader's memory; locks in the Raft log stay with their Region. */
 function outcomeOfLocks(data: CommandNarrationData, isMove: boolean): string {
   const words = say.txn.outcome;
-  const countOf = (found: readonly { readonly at: number; readonly count: number }[]) =>
-    found.reduce((sum, { at, count }) => sum + (at <= data.now ? count : 0), 0);
-  const lost = countOf(eventsSinceCommand(data, 'txn.locks-lost'));
-  const moved = (['split', 'transfer', 'merge'] as const).flatMap((why) => {
-    const count = countOf(eventsSinceCommand(data, 'txn.locks-moved', (event) => event.why === why));
-    return count === 0 ? [] : [words[why](count)];
+  const countOf = (events: readonly { readonly at: number; readonly count: number }[]) =>
+    events.reduce((sum, { at, count }) => sum + (at <= data.now ? count : 0), 0);
+  const lostLockCount = countOf(eventsSinceCommand(data, 'txn.locks-lost'));
+  const moved = (['split', 'transfer', 'merge'] as const).flatMap((reason) => {
+    const count = countOf(eventsSinceCommand(data, 'txn.locks-moved', (event) => event.why === reason));
+    return count === 0 ? [] : [words[reason](count)];
   });
-  const sentences = [...moved, ...(lost === 0 ? [] : [words.lost(lost)])];
+  const sentences = [...moved, ...(lostLockCount === 0 ? [] : [words.lost(lostLockCount)])];
   if (sentences.length > 0 || !isMove || (data.experiment?.closedAt ?? Infinity) > data.now)
     return sentences.join(say.story.space);
   const { open = [], locks = [] } = data.frame.transactions ?? {};

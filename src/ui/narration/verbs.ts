@@ -114,7 +114,7 @@ export function defaultActionButtonVerbs(
     regions.find((other) => rangesTouch(other, region));
   const neighbourObstacle = neighbour === undefined ? why.noNeighbour : obstacleIn(neighbour);
   const candidate = nextLeaderOf(frame, region, storeOfRef(selection), transfer);
-  const about = [refTo.region(region.id)];
+  const subjectRefs = [refTo.region(region.id)];
   // If the Region cannot be split and the user has not selected it, Split goes to the largest Region that can.
   const candidates = region.hasTwoKeys || region.id === regionOfRef(selection) ? [region] : regions;
   const [halved] = candidates
@@ -135,7 +135,7 @@ export function defaultActionButtonVerbs(
           id: 'merge',
           action: { do: 'mergeRegion', region: region.id, target: neighbour.id },
           target: target.merge(region.id, neighbour.id),
-          about: [...about, refTo.region(neighbour.id)],
+          about: [...subjectRefs, refTo.region(neighbour.id)],
         },
     candidate === undefined
       ? disabledActionVerb('move', region.stores.length < 2 ? why.oneReplica : why.noFollower)
@@ -183,10 +183,11 @@ function nextLeaderOf(
     )
     .sort((a, b) => faultsOf(a) - faultsOf(b) || a.leaders - b.leaders || a.id - b.id)
     .map(({ id }) => id);
-  const back = transfer?.region === region.id ? transfer.from : null;
+  const previousLeader = transfer?.region === region.id ? transfer.from : null;
   return (
-    [clicked, back].find((store): store is StoreId => store !== null && followers.includes(store)) ??
-    followers[0]
+    [clicked, previousLeader].find(
+      (store): store is StoreId => store !== null && followers.includes(store),
+    ) ?? followers[0]
   );
 }
 

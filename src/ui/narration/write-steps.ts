@@ -171,12 +171,12 @@ function obstacleOf(
   const cause = delivery[0]?.cause ?? null;
   // The changefeed's checkpoint waits for every span, but this write is replicated as soon as its own span advances. So report the cause
   // only if it concerns that span.
-  const held =
+  const spanLink =
     cause === null || (copiedAt ?? Infinity) <= now ? undefined : innermostChainLink(cause, 'via.span');
   const span = spanOf(write.key, frame);
-  if (held === undefined || span === undefined) return cause;
+  if (spanLink === undefined || span === undefined) return cause;
   const isOwn =
-    held[1] === span.span ||
+    spanLink[1] === span.span ||
     (span.primary !== null && cause?.who.includes(processOfCapture(span.primary)) === true);
   return isOwn ? cause : null;
 }

@@ -14,8 +14,8 @@ export function AlertsPicture({ gauges, area }: { gauges: readonly AlertGauge[];
   const { w, h, em, hasLabels } = area;
   const words = say.pictures.alerts;
   const isWide = w > 52 * em;
-  const room = Math.max(1, Math.floor(h / (2.5 * em)));
-  const kept = gauges.toSorted((a, b) => rankOf(b) - rankOf(a)).slice(0, room);
+  const maxRows = Math.max(1, Math.floor(h / (2.5 * em)));
+  const kept = gauges.toSorted((a, b) => rankOf(b) - rankOf(a)).slice(0, maxRows);
   const rowH = h / Math.max(1, kept.length);
   const barW = hasLabels ? (isWide ? 13 : 7.5) * em : w;
   return (

@@ -90,8 +90,8 @@ interface VersionsProps {
 /** Draws the key's versions at their timestamps on the axis, and the value that a read returns. */
 function Versions({ picture: { key, versions, read, pastTs }, area: { w, h, em }, x, axisY }: VersionsProps) {
   const words = say.pictures.clocks;
-  const [former, last] = [greatest(versions.slice(0, -1), ({ ts }) => ts), versions.at(-1)];
-  const isInverted = former !== undefined && last !== undefined && last.ts <= former.ts;
+  const [previous, last] = [greatest(versions.slice(0, -1), ({ ts }) => ts), versions.at(-1)];
+  const isInverted = previous !== undefined && last !== undefined && last.ts <= previous.ts;
   const isLost = read !== null && last !== undefined && read.value !== last.value;
   const labelled = dropCrowdedItems(
     versions.toReversed(),
@@ -129,20 +129,20 @@ function Versions({ picture: { key, versions, read, pastTs }, area: { w, h, em }
           </g>
         );
       })}
-      {former !== undefined && last !== undefined && (
+      {previous !== undefined && last !== undefined && (
         <Arrow
-          from={[x(former.ts), pinY - 3]}
+          from={[x(previous.ts), pinY - 3]}
           to={[x(last.ts), pinY - 3]}
           rise={0.9 * em}
           tone={isInverted ? 'accent' : 'water'}
         />
       )}
-      {former === undefined && key !== null && read === null && (
+      {previous === undefined && key !== null && read === null && (
         <Text x={w} y={h - em} align="end">
           {words.axis}
         </Text>
       )}
-      {former !== undefined && (
+      {previous !== undefined && (
         <Text x={w} y={h - em} align="end" tone={isInverted ? 'accent' : 'water'} isBold>
           {isInverted ? words.stampedEarlier : words.stampedLater}
         </Text>

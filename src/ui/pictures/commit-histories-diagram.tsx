@@ -211,7 +211,7 @@ function Stamps({ picture: { pairs, crossing, txns, commits }, layout, hasTimest
   const pair = pairs.at(-1);
   const [above, below] = [band.y - 0.95 * em, band.y + band.h + 0.95 * em];
   const w = boldTextWidth(shortTs(pair?.secondaryTs ?? TS_ZERO), em) + 1.4 * em;
-  const ends =
+  const endpoints =
     pair === undefined
       ? []
       : [
@@ -225,7 +225,7 @@ function Stamps({ picture: { pairs, crossing, txns, commits }, layout, hasTimest
           {words.none}
         </Text>
       )}
-      {ends.map(({ y, ts, name }) => (
+      {endpoints.map(({ y, ts, name }) => (
         <g key={y}>
           <rect
             data-parts="histories:syncpoint"

@@ -300,11 +300,11 @@ function Gates({ picture: { gates, lanes }, layout, area }: Props) {
   const { lane, yOf, foot, tide } = layout;
   const { em } = area;
   const placed = gates.map((gate) => {
-    const own = lane(gate.lane);
+    const laneBox = lane(gate.lane);
     const last = lane(lanes.length - 1);
-    const box = gate.barsAll ? { ...own, x: tide.x, w: last.x + last.w - tide.x } : own;
+    const box = gate.barsAll ? { ...laneBox, x: tide.x, w: last.x + last.w - tide.x } : laneBox;
     const y = yOf(gate.ageMs);
-    return { gate, own, box, y, labelY: Math.min(y + 0.85 * em, tide.y + tide.h - 0.3 * em) };
+    return { gate, own: laneBox, box, y, labelY: Math.min(y + 0.85 * em, tide.y + tide.h - 0.3 * em) };
   });
   const labelled: typeof placed = [];
   for (const each of placed.toSorted(
@@ -395,8 +395,8 @@ function labelOf({ verb, column, is, runningUs }: DdlBarrier, room: number, em: 
   const choices = [`${verb} ${column}`.trim(), verb].map((name) => `${name} · ${state}`);
   const short = verb.replace(' TABLE', '');
   const timed = runningUs === null ? short : `${short} · ${secondsWithTenths(runningUs)}`;
-  const least = URGENCY.indexOf(is) < URGENCY.indexOf('running') ? `${short} · ${state}` : timed;
-  return choices.find((text) => boldTextWidth(text, 0.92 * em) < room) ?? least;
+  const fallbackText = URGENCY.indexOf(is) < URGENCY.indexOf('running') ? `${short} · ${state}` : timed;
+  return choices.find((text) => boldTextWidth(text, 0.92 * em) < room) ?? fallbackText;
 }
 
 function Captures({ picture: { captures }, layout: { capture }, area: { em } }: Props) {

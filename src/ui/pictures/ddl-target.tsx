@@ -39,9 +39,9 @@ export function TableCard({
   isShort?: boolean;
 }) {
   const words = say.pictures.gate;
-  const [own, others] = [partsOf(table), other === null ? null : partsOf(other)];
-  const gaps = showsGaps ? (others ?? []).filter((part) => !own.includes(part)) : [];
-  const chips = [...own, ...gaps].map((part) => {
+  const [ownParts, others] = [partsOf(table), other === null ? null : partsOf(other)];
+  const gaps = showsGaps ? (others ?? []).filter((part) => !ownParts.includes(part)) : [];
+  const chips = [...ownParts, ...gaps].map((part) => {
     const tone: ColourRole = firstTrueKey(
       { pale: gaps.includes(part), accent: others?.includes(part) === false },
       'shallow',
@@ -49,20 +49,22 @@ export function TableCard({
     return { tone, words: tone === 'pale' ? words.lacks(part) : part };
   });
   const pad = 0.4 * em;
-  const room = box.w - 2 * pad;
+  const availableW = box.w - 2 * pad;
   const widthFor = (chip: (typeof chips)[number]) => boldTextWidth(chip.words, 0.85 * em) + 0.8 * em;
   const total = (list: typeof chips) => list.reduce((sum, chip) => sum + widthFor(chip) + 3, -3);
   // If the chips that name a table's columns do not fit, blank their names. Start with the columns that exist in both clusters, from the
   // left.
   for (const chip of chips.toSorted((a, b) => Number(a.tone !== 'shallow') - Number(b.tone !== 'shallow')))
-    if (total(chips) > room) chip.words = '';
-  const squeeze = Math.min(1, room / total(chips));
+    if (total(chips) > availableW) chip.words = '';
+  const squeeze = Math.min(1, availableW / total(chips));
   const figure =
     isShort && other !== null
       ? words.rowsOf(formatCount(table.rows), formatCount(other.rows))
       : say.pictures.sink.rows(formatCount(table.rows));
   const rows =
-    boldTextWidth(`${tableName(table.name, 0, em)}  ${figure}`, em) < room ? figure : formatCount(table.rows);
+    boldTextWidth(`${tableName(table.name, 0, em)}  ${figure}`, em) < availableW
+      ? figure
+      : formatCount(table.rows);
   const chipY = box.y + box.h - 1.55 * em;
   return (
     <>
@@ -73,7 +75,7 @@ export function TableCard({
         tone={other !== null && other.name !== table.name ? 'accent' : 'ink'}
         isBold
       >
-        {tableName(table.name, room - boldTextWidth(rows, em), em)}
+        {tableName(table.name, availableW - boldTextWidth(rows, em), em)}
       </Text>
       <Text
         x={box.x + box.w - pad}

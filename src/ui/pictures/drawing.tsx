@@ -108,10 +108,10 @@ export function Text({
 /** An SQL statement in a fixed-width font, with its numbers in bold. If it does not fit, spaces are dropped first, and then its end. */
 export function SqlText({ x, y, w, px, text }: Point & { w: number; px: number; text: string }) {
   const font = { px, mono: true };
-  const shown = textWidth(text, font) <= w ? text : fitTextToWidth(text.replaceAll(' = ', '='), font, w);
+  const fittedText = textWidth(text, font) <= w ? text : fitTextToWidth(text.replaceAll(' = ', '='), font, w);
   return (
     <text {...{ x, y }} className="num" fontSize={px} data-tone="ink">
-      {shown.split(/(?<== ?)(-?\d+)/).map((part, index) =>
+      {fittedText.split(/(?<== ?)(-?\d+)/).map((part, index) =>
         index % 2 === 0 ? (
           part
         ) : (

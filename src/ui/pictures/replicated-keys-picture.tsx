@@ -25,16 +25,19 @@ export function ReplicatedKeysPicture({
   const squares = (many: number, tone: ColourRole) =>
     Array.from({ length: Math.ceil(many / each) }, () => tone);
   // Ignore the counter workload's tally if it has fewer keys than exist: in a large run it covers only the newest trace records.
-  const counted = counter !== undefined && counter.keys >= all && counter.holding > 0 ? counter : null;
+  const validCounter = counter !== undefined && counter.keys >= all && counter.holding > 0 ? counter : null;
   const sides = [
     {
       part: 'copies:upstream',
       name: words.upstream,
       figure:
-        counted === null
+        validCounter === null
           ? keys && words.keys(formatCount(all))
-          : say.maxTs.holding(counted.holding, counted.keys),
-      tones: squares(counted?.keys ?? all, 'ink').fill('hollow', Math.ceil((counted?.holding ?? all) / each)),
+          : say.maxTs.holding(validCounter.holding, validCounter.keys),
+      tones: squares(validCounter?.keys ?? all, 'ink').fill(
+        'hollow',
+        Math.ceil((validCounter?.holding ?? all) / each),
+      ),
     },
     {
       part: 'copies:downstream',
@@ -50,9 +53,9 @@ export function ReplicatedKeysPicture({
   ];
   const sideW = w * 0.44;
   const [top, bottom] = hasLabels ? [1.9 * em, h - 1.9 * em] : [0, h];
-  const most = Math.max(24, ...sides.map(({ tones }) => tones.length));
-  const columns = Math.ceil(Math.sqrt((most * sideW) / (bottom - top)));
-  const step = Math.min(sideW / columns, (bottom - top) / Math.ceil(most / columns));
+  const maxCells = Math.max(24, ...sides.map(({ tones }) => tones.length));
+  const columns = Math.ceil(Math.sqrt((maxCells * sideW) / (bottom - top)));
+  const step = Math.min(sideW / columns, (bottom - top) / Math.ceil(maxCells / columns));
   return (
     <SvgFigure
       area={{ ...area, em }}
@@ -65,7 +68,7 @@ export function ReplicatedKeysPicture({
             <Text parts={part} x={left} y={0.8 * em} tone="ink" size={1.1} isBold>
               {name}
             </Text>
-            <Box x={left} y={top} w={columns * step} h={Math.ceil(most / columns) * step} tone="band" />
+            <Box x={left} y={top} w={columns * step} h={Math.ceil(maxCells / columns) * step} tone="band" />
             {tones.map((tone, index) => (
               <Box
                 key={index}
@@ -80,7 +83,7 @@ export function ReplicatedKeysPicture({
             <Text
               parts={`${part}-figure`}
               x={side * w}
-              y={top + Math.ceil(most / columns) * step + 1.1 * em}
+              y={top + Math.ceil(maxCells / columns) * step + 1.1 * em}
               align={side === 0 ? 'start' : 'end'}
               tone={side === 1 && equal < all + extra ? 'accent' : 'ink'}
               isBold

@@ -39,8 +39,8 @@ export function ReplicationRouteComparison({
   const [title, otherTitle] = isRelayed ? [words.relayed, words.direct] : [words.direct, words.relayed];
   const stores = picture.zones.flatMap((zone) => zone.stores);
   const leader = stores.find(({ role }) => role === 'leader');
-  const against = other?.usdPerMonth ?? null;
-  const own = (
+  const otherUsdPerMonth = other?.usdPerMonth ?? null;
+  const ownPane = (
     <SizedContainer key="own">
       {(area) => {
         const boxes = layoutReplicationRoutes(picture, area).stores;
@@ -55,8 +55,10 @@ export function ReplicationRouteComparison({
         return (
           <>
             <ReplicationRouteDiagram
-              {...{ picture, area, against }}
-              title={isPhone && against !== null ? words.against(title, usd(against)) : title}
+              {...{ picture, area, against: otherUsdPerMonth }}
+              title={
+                isPhone && otherUsdPerMonth !== null ? words.against(title, usd(otherUsdPerMonth)) : title
+              }
             />
             {box !== undefined && <DragHandle {...{ box, destinations }} name={words.move} />}
           </>
@@ -64,7 +66,7 @@ export function ReplicationRouteComparison({
       }}
     </SizedContainer>
   );
-  const beside = !isPhone && (
+  const otherPane = !isPhone && (
     <SizedContainer key="other">
       {(area) =>
         other === null ? (
@@ -80,7 +82,7 @@ export function ReplicationRouteComparison({
       }
     </SizedContainer>
   );
-  return <div className="subject-pair">{isRelayed ? [beside, own] : [own, beside]}</div>;
+  return <div className="subject-pair">{isRelayed ? [otherPane, ownPane] : [ownPane, otherPane]}</div>;
 }
 
 /** The replication picture in a lesson, which counts log copies instead of dollars. A narrow page stacks the two runs. */
@@ -102,10 +104,12 @@ export function LessonReplicationRoutes({
         {(area) => <ReplicationRouteDetails picture={picture} frame={frame} area={area} detail={ribbons} />}
       </SizedContainer>
     );
-  const half = (drawn: Picture | undefined, title: string) => (
+  const half = (halfPicture: Picture | undefined, title: string) => (
     <SizedContainer>
       {(area) =>
-        drawn && <ReplicationRouteDiagram picture={drawn} area={area} title={title} hasBill={false} />
+        halfPicture && (
+          <ReplicationRouteDiagram picture={halfPicture} area={area} title={title} hasBill={false} />
+        )
       }
     </SizedContainer>
   );

@@ -95,7 +95,7 @@ function withPresentWork(picture: Picture, { messages, reads }: FollowerRelayRow
     ...reads.map(({ store }) => store),
     ...messages.flatMap(({ isBroadcast, to }) => (isBroadcast ? to : [])),
   ]);
-  const begun = messages.find(
+  const unlistedMessage = messages.find(
     ({ isBroadcast, from, to }) =>
       !isBroadcast && !picture.copies.some((copy) => copy.from === from && copy.to === to),
   );
@@ -103,7 +103,9 @@ function withPresentWork(picture: Picture, { messages, reads }: FollowerRelayRow
   return {
     ...picture,
     copies: picture.copies.concat(
-      begun === undefined ? [] : { from: begun.from, to: begun.to, bytesPerS, isPaid: false },
+      unlistedMessage === undefined
+        ? []
+        : { from: unlistedMessage.from, to: unlistedMessage.to, bytesPerS, isPaid: false },
     ),
     zones: picture.zones.map(({ zone, stores }) => ({
       zone,
@@ -121,9 +123,9 @@ function zonesNote({ zones }: FollowerRelayRow, picture: Picture, boxOf: BoxOf):
   const all = picture.zones.flatMap(({ stores }) => stores);
   const { x, y, w, h } = boxOf(all.find(({ role }) => role === 'leader')?.id);
   const rows = zones.map(({ zone, stores }) => {
-    const known = picture.zones.find((each) => each.zone.id === zone)?.zone;
+    const zoneRow = picture.zones.find((each) => each.zone.id === zone)?.zone;
     const agent = all.find(({ id, role }) => role === 'relay' && stores.includes(id))?.id ?? null;
-    return words.zoneRow(known === undefined ? zone : zoneName(known), stores, agent);
+    return words.zoneRow(zoneRow === undefined ? zone : zoneName(zoneRow), stores, agent);
   });
   return { lines: [words.table, ...rows], point: { x: x + w, y: y + 0.95 * h }, isMessage: false };
 }

@@ -29,23 +29,28 @@ export function layoutReplicationRoutes(
   const storeW = Math.min(5.6 * em, Math.max(w * 0.17, Math.min(3.8 * em, w * 0.2)));
   const farH = (bottom - top + 4) / Math.max(1, zones.length - 1);
   const stores = new Map<number, Rect>();
-  const areas = zones.map(({ stores: own }, index) => {
+  const areas = zones.map(({ stores: zoneStores }, index) => {
     const area =
       index === 0
         ? rect(0, top, storeW * 1.4, bottom - top)
         : rect(w - storeW * 2.8, top + (index - 1) * farH, storeW * 2.8, farH - 4);
-    const sorted = own.toSorted((a, b) => RANKS.indexOf(a.role) - RANKS.indexOf(b.role));
-    const storeH = Math.min(2.7 * em, (area.h - 8) / Math.max(2, own.length) - 3);
+    const sorted = zoneStores.toSorted((a, b) => RANKS.indexOf(a.role) - RANKS.indexOf(b.role));
+    const storeH = Math.min(2.7 * em, (area.h - 8) / Math.max(2, zoneStores.length) - 3);
     // In a short picture, the leader's box shrinks to make room for the store below.
     const leaderH = clamp(area.h * 0.8 - storeH - 8, area.h * 0.2, area.h * 0.36);
     for (const [place, { id }] of sorted.entries()) {
-      const down = (area.h - storeH - 10) * (own.length === 1 ? 0.5 : place / (own.length - 1));
-      const far = rect(area.x + storeW * (place === 0 ? 0.15 : 1.65), area.y + 5 + down, storeW, storeH);
-      const home =
+      const down = (area.h - storeH - 10) * (zoneStores.length === 1 ? 0.5 : place / (zoneStores.length - 1));
+      const remoteBox = rect(
+        area.x + storeW * (place === 0 ? 0.15 : 1.65),
+        area.y + 5 + down,
+        storeW,
+        storeH,
+      );
+      const homeBox =
         place === 0
           ? rect(storeW * 0.2, area.y + area.h * 0.2, storeW, leaderH)
           : rect(storeW * 0.2, area.y + area.h - place * (storeH + 6), storeW, storeH);
-      stores.set(id, index === 0 ? home : far);
+      stores.set(id, index === 0 ? homeBox : remoteBox);
     }
     return area;
   });

@@ -62,10 +62,10 @@ function Stores({ picture: { stores }, box }: { picture: ClusterPicture; box: Re
               ),
           )}
         {locks.map((lock, index) => {
-          const together = locks.filter(({ column }) => column === lock.column);
-          const share = (step - 2 * gap) / together.length;
+          const columnLocks = locks.filter(({ column }) => column === lock.column);
+          const share = (step - 2 * gap) / columnLocks.length;
           const [w, h] = [lock.isMany ? share * 0.85 : Math.min(share * 0.85, band.h * 0.8), band.h * 0.8];
-          const x = box.x + lock.column * step + gap + (together.indexOf(lock) + 0.5) * share - w / 2;
+          const x = box.x + lock.column * step + gap + (columnLocks.indexOf(lock) + 0.5) * share - w / 2;
           return (
             <rect
               key={index}

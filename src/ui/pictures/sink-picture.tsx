@@ -142,17 +142,17 @@ function TapeRow({ target, tape, box, area: { em }, followed, rise }: TapeProps)
   const isFiles = target.kind === 'object-store';
   const pad = Math.min(0.35 * em, box.h * 0.14);
   const step = isFiles ? Math.max(1.8 * em, box.h * 0.72) : Math.min(1.75 * em, box.h * 0.8);
-  const room = Math.floor((box.w - 2 * pad) / step);
+  const maxTiles = Math.floor((box.w - 2 * pad) / step);
   const isCut = tape.repeated > 0 || tape.after.length > 0;
-  const before = tape.before.slice(-(isCut ? Math.ceil((room - 1) / 2) : room));
-  const after = tape.after.slice(0, Math.floor((room - 1) / 2));
-  const cut = box.x + pad + (isCut ? Math.ceil((room - 1) / 2) : before.length) * step;
-  const placed = [
+  const before = tape.before.slice(-(isCut ? Math.ceil((maxTiles - 1) / 2) : maxTiles));
+  const after = tape.after.slice(0, Math.floor((maxTiles - 1) / 2));
+  const cut = box.x + pad + (isCut ? Math.ceil((maxTiles - 1) / 2) : before.length) * step;
+  const placedTiles = [
     ...before.map((tile, index) => ({ tile, x: cut - (before.length - index) * step })),
     ...after.map((tile, index) => ({ tile, x: cut + (index + 1) * step })),
   ];
-  const middleOf = (is: SinkOutputItem['is']) => {
-    const xs = placed.filter(({ tile }) => tile.is === is).map(({ x }) => x + step / 2);
+  const middleOf = (tileKind: SinkOutputItem['is']) => {
+    const xs = placedTiles.filter(({ tile }) => tile.is === tileKind).map(({ x }) => x + step / 2);
     return xs.length === 0 ? null : xs.reduce((sum, x) => sum + x, 0) / xs.length;
   };
   const [from, to] = [middleOf('original'), middleOf('repeat')];
@@ -162,7 +162,7 @@ function TapeRow({ target, tape, box, area: { em }, followed, rise }: TapeProps)
         <Box {...box} tone={target.health === 'down' ? 'dead' : 'band'} round={8} />
       </g>
       {isCut && <path d={`M${cut + step / 2 - 1} ${box.y}v${box.h}`} />}
-      {placed.map(({ tile, x }) => (
+      {placedTiles.map(({ tile, x }) => (
         <TileMark
           key={x}
           {...{ tile, isFiles, em }}
@@ -205,7 +205,7 @@ function TileMark({
     const rows = say.pictures.sink.rows(formatCount(tile.rows));
     const stripes = Math.max(2, Math.min(STRIPES_MAX, Math.floor(box.h / 9)));
     const gap = (box.h - (hasCount ? 1.8 * em : 0)) / (stripes + 1);
-    const again = Math.ceil((stripes * tile.repeated) / tile.rows);
+    const repeatedStripes = Math.ceil((stripes * tile.repeated) / tile.rows);
     return (
       <>
         <Box {...box} tone={tile.is === 'original' ? 'pale' : 'hollow'} round={3} />
@@ -213,7 +213,7 @@ function TileMark({
           <Box
             key={index}
             {...rect(box.x + box.w * 0.14, box.y + (index + 0.75) * gap, box.w * 0.72, gap * 0.5)}
-            tone={index < again ? 'accent' : 'shallow'}
+            tone={index < repeatedStripes ? 'accent' : 'shallow'}
           />
         ))}
         {hasCount && (
@@ -252,7 +252,7 @@ function Balances({
   area: DrawingArea;
 }) {
   const step = box.w / each.length;
-  const most = Math.max(1, ...each);
+  const maxBalance = Math.max(1, ...each);
   const x = (box.x + box.w + area.w) / 2 + 0.3 * area.em;
   const y = box.y + box.h / 2;
   const size = Math.min(1.8, (2 * (area.w - x) - 0.4 * area.em) / boldTextWidth(formatCount(sum), area.em));
@@ -263,7 +263,7 @@ function Balances({
         {box.x > 5 * area.em && say.pictures.sink.accounts}
       </Text>
       {each.map((balance, index) => {
-        const height = (Math.max(0, balance) / most) * box.h;
+        const height = (Math.max(0, balance) / maxBalance) * box.h;
         return (
           <Box
             key={index}

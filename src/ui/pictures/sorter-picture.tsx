@@ -176,7 +176,7 @@ function Stream({
   column,
   layout: { em, markY, floorY, columns, hasStamps },
 }: Props & { column: SorterLayout['columns'][number] }) {
-  const { region, x, w, surface: room, level, resolved, isScanning, isLowest } = column;
+  const { region, x, w, surface: surfaceSpace, level, resolved, isScanning, isLowest } = column;
   const words = say.sorter;
   const ts = hasStamps ? shortTs(resolved) : 'ts';
   const waves = Math.max(1, Math.round(w / 22));
@@ -186,7 +186,7 @@ function Stream({
     words.resolved(ts),
     hasStamps ? ts : '',
   ];
-  const atSurface = firstFittingLabel(choices, em, (room?.w ?? 0) - em);
+  const atSurface = firstFittingLabel(choices, em, (surfaceSpace?.w ?? 0) - em);
   return (
     <g data-stream={region} data-resolved={resolved}>
       <Box x={x} y={2} w={w} h={markY - 2} tone="band" />
@@ -197,15 +197,15 @@ function Stream({
           <path d={surface} data-tone="water" />
         </>
       )}
-      {room === null || atSurface === '' ? (
+      {surfaceSpace === null || atSurface === '' ? (
         <Text x={x + w / 2} y={(markY + floorY) / 2 + 1} align="middle" tone="ink" isBold={isLowest}>
           {firstFittingLabel(isScanning ? [words.scanning] : choices, em, w - 4)}
         </Text>
       ) : (
         <Text
-          x={room.isLeft ? x + 0.5 * em : x + w - 0.5 * em}
+          x={surfaceSpace.isLeft ? x + 0.5 * em : x + w - 0.5 * em}
           y={level + em}
-          align={room.isLeft ? 'start' : 'end'}
+          align={surfaceSpace.isLeft ? 'start' : 'end'}
           tone="water"
         >
           {atSurface}
@@ -228,7 +228,7 @@ function Lines({ view: { sent, held }, layout }: Props) {
         {hasShortLabels ? shortTs(ts).split(' · ')[0] : shortTs(ts)}
       </Text>
     );
-  const gone = layout.sent.slice(held === null ? 0 : 1).flatMap((box, i) => {
+  const sentLines = layout.sent.slice(held === null ? 0 : 1).flatMap((box, i) => {
     const line = sent[i];
     if (line === undefined) return [];
     const key = layout.lines.some(({ ts }) => ts === line.ts) ? `early ${line.ts}` : line.ts;
@@ -286,7 +286,7 @@ function Lines({ view: { sent, held }, layout }: Props) {
   });
   return (
     <>
-      {[...gone.toReversed(), ...waiting].map(({ key, y, body }) => (
+      {[...sentLines.toReversed(), ...waiting].map(({ key, y, body }) => (
         <g key={key} className="drawing-moves" transform={`translate(0 ${y})`}>
           {body}
         </g>

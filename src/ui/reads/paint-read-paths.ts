@@ -51,20 +51,20 @@ class WayPainter {
 
   constructor(
     private readonly context: PaintContext,
-    private readonly placed: PlacedReadClient,
+    private readonly placedClient: PlacedReadClient,
     private readonly read: ReadRow,
   ) {
-    const { pill, reader } = placed;
+    const { pill, reader } = placedClient;
     const column = context.axis.columnOf(read.region);
     const cells = column === undefined || read.store === 0 ? pill : cellExtentOf(column);
     this.colour = context.colours[reader.colour];
     this.pitch = clamp(Math.min(pill.w, cells.w) / 11, 5, 22);
     const inset = 2.2 * this.pitch;
-    const within = (x: number, box: { x: number; w: number }) =>
+    const clampToBox = (x: number, box: { x: number; w: number }) =>
       clamp(x, box.x + Math.min(inset + this.pitch, box.w / 2), box.x + box.w - Math.min(inset, box.w / 2));
-    this.cellX = within(pill.x + pill.w, cells);
-    this.pillX = within(this.cellX, pill);
-    this.cellX = within(this.pillX, cells);
+    this.cellX = clampToBox(pill.x + pill.w, cells);
+    this.pillX = clampToBox(this.cellX, pill);
+    this.cellX = clampToBox(this.pillX, cells);
   }
 
   paint(): void {
@@ -75,7 +75,7 @@ class WayPainter {
     if (read.until === null || read.trouble !== null) {
       if (!wasRefused || read.refusedBy !== read.store) this.unanswered();
       this.label(
-        describeReadWaitOrFailure(read, this.placed.reader.id, context.frame),
+        describeReadWaitOrFailure(read, this.placedClient.reader.id, context.frame),
         wasRefused ? 2 : 1,
         context.colours.bad,
       );
@@ -102,14 +102,14 @@ class WayPainter {
   }
 
   private isAway(store: StoreId): boolean {
-    return storesById(this.context.frame.stores).get(store)?.az !== this.placed.reader.az;
+    return storesById(this.context.frame.stores).get(store)?.az !== this.placedClient.reader.az;
   }
 
   /** Returns the ends of an arrow from the read client's pill to a store's cell, edge to edge; null if the store has no row. */
   private between(store: StoreId, track: number): readonly [Point, Point] | null {
     const line = this.lineOf(store);
     if (line === undefined) return null;
-    const { pill } = this.placed;
+    const { pill } = this.placedClient;
     const isUp = line.cellY < pill.y;
     return [
       { x: this.pillX - track * this.pitch, y: isUp ? pill.y : pill.y + pill.h },
@@ -118,10 +118,10 @@ class WayPainter {
   }
 
   private refusal(store: StoreId): void {
-    const ends = this.between(store, 2);
-    if (ends === null) return;
-    stroke(this.context, ends, { colour: this.colour, width: 1.4 });
-    cross(this.context, ends[1]);
+    const endpoints = this.between(store, 2);
+    if (endpoints === null) return;
+    stroke(this.context, endpoints, { colour: this.colour, width: 1.4 });
+    cross(this.context, endpoints[1]);
   }
 
   /**
@@ -129,48 +129,51 @@ class WayPainter {
    * no row here.
    */
   private unanswered(): void {
-    const { context, placed, read } = this;
+    const { context, placedClient, read } = this;
     const style = { colour: this.colour, dashes: DASHES };
-    const from = { x: this.pillX - this.pitch, y: placed.pill.y };
-    const ends = this.between(read.store, 1) ?? [from, { ...from, y: placed.zone.y }];
+    const from = { x: this.pillX - this.pitch, y: placedClient.pill.y };
+    const endpoints = this.between(read.store, 1) ?? [from, { ...from, y: placedClient.zone.y }];
     const isCut =
-      zoneCutFault(context.frame.faults, placed.reader.az) !== undefined && this.isAway(read.store);
-    if (!isCut) return arrow(context, ends[0], ends[1], style);
-    const edge = { x: ends[0].x, y: ends[1].y < ends[0].y ? placed.zone.y : placed.zone.y + placed.zone.h };
-    stroke(context, [ends[0], edge], { ...style, width: 1.4 });
+      zoneCutFault(context.frame.faults, placedClient.reader.az) !== undefined && this.isAway(read.store);
+    if (!isCut) return arrow(context, endpoints[0], endpoints[1], style);
+    const edge = {
+      x: endpoints[0].x,
+      y: endpoints[1].y < endpoints[0].y ? placedClient.zone.y : placedClient.zone.y + placedClient.zone.h,
+    };
+    stroke(context, [endpoints[0], edge], { ...style, width: 1.4 });
     cross(context, edge);
   }
 
   private readIndex(): void {
     const { context, read, colour, cellX, pitch } = this;
-    const own = this.lineOf(read.store);
+    const storeLine = this.lineOf(read.store);
     const leader = this.lineOf(regionsById(context.frame.regions).get(read.region)?.leader ?? 0);
-    if (own === undefined || leader === undefined || own === leader) return;
-    const isUp = leader.cellY < own.cellY;
-    const [near, far] = isUp
-      ? [own.cellY, leader.cellY + leader.cellH]
-      : [own.cellY + own.cellH, leader.cellY];
+    if (storeLine === undefined || leader === undefined || storeLine === leader) return;
+    const isUp = leader.cellY < storeLine.cellY;
+    const [nearY, farY] = isUp
+      ? [storeLine.cellY, leader.cellY + leader.cellH]
+      : [storeLine.cellY + storeLine.cellH, leader.cellY];
     const style = { colour, dashes: DASHES };
-    arrow(context, { x: cellX - pitch, y: near }, { x: cellX - pitch, y: far }, style);
-    arrow(context, { x: cellX, y: far }, { x: cellX, y: near }, style);
-    const room = own.h - own.cellH;
-    if (room >= 15)
+    arrow(context, { x: cellX - pitch, y: nearY }, { x: cellX - pitch, y: farY }, style);
+    arrow(context, { x: cellX, y: farY }, { x: cellX, y: nearY }, style);
+    const spareH = storeLine.h - storeLine.cellH;
+    if (spareH >= 15)
       this.label(say.reads.way.readIndex, 1, colour, {
         x: cellX,
-        y: near + ((isUp ? -1 : 1) * Math.min(room, 36)) / 2,
+        y: nearY + ((isUp ? -1 : 1) * Math.min(spareH, 36)) / 2,
       });
   }
 
   private pipe(from: Point, to: Point): void {
-    const { context, read, pitch, placed } = this;
+    const { context, read, pitch, placedClient } = this;
     const { ctx, colours, state, now } = context;
     const isPaid = this.isAway(read.store);
     const colour = isPaid ? colours.accent : colours.shallow;
     const width = pitch * (read.bytes >= LARGE_BYTES ? 0.62 : 0.34);
     const length = Math.hypot(to.x - from.x, to.y - from.y);
-    const along = (px: number, aside = 0): Point => ({
-      x: from.x + ((to.x - from.x) * px - (to.y - from.y) * aside) / length,
-      y: from.y + ((to.y - from.y) * px + (to.x - from.x) * aside) / length,
+    const along = (px: number, sideOffsetPx = 0): Point => ({
+      x: from.x + ((to.x - from.x) * px - (to.y - from.y) * sideOffsetPx) / length,
+      y: from.y + ((to.y - from.y) * px + (to.x - from.x) * sideOffsetPx) / length,
     });
     const neck = length - 0.5 * width - 5;
     stroke(context, [from, along(neck + 1)], { colour, width });
@@ -185,9 +188,9 @@ class WayPainter {
     if (
       isPaid &&
       read.bytes >= LARGE_BYTES &&
-      x + penTextWidth(context, size, textStyle) < placed.slot.x + placed.slot.w + 14
+      x + penTextWidth(context, size, textStyle) < placedClient.slot.x + placedClient.slot.w + 14
     )
-      drawText(context, size, x, placed.wordsY - 4, textStyle);
+      drawText(context, size, x, placedClient.wordsY - 4, textStyle);
   }
 
   /** Writes a label left of one of a read's arrows, shortened or omitted to fit the read client's share of the axis. */
@@ -195,17 +198,17 @@ class WayPainter {
     words: string,
     track: number,
     colour: string,
-    point = { x: this.pillX, y: this.placed.wordsY },
+    point = { x: this.pillX, y: this.placedClient.wordsY },
   ): void {
-    const { context, placed } = this;
+    const { context, placedClient } = this;
     const textStyle = { colour, weight: 600, size: 12.5, align: 'right' } as const;
     const x = point.x - track * this.pitch - 8;
-    const room = x - placed.slot.x;
-    const isWhole = penTextWidth(context, words, textStyle) <= room;
-    if (isWhole || room > 100)
+    const availableW = x - placedClient.slot.x;
+    const isWhole = penTextWidth(context, words, textStyle) <= availableW;
+    if (isWhole || availableW > 100)
       drawText(
         context,
-        isWhole ? words : truncateToWidth(context, words, room, textStyle),
+        isWhole ? words : truncateToWidth(context, words, availableW, textStyle),
         x,
         point.y,
         textStyle,

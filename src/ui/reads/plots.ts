@@ -90,7 +90,7 @@ function latencyPlot(
   const silentUs = readOutageThresholdUs(state.journal?.waitsUs ?? WAIT_THRESHOLD_US);
   const reads = readers.map((reader) => readsOf(reader, axis.window.from));
   // Scale by the 90th percentile: a first read also looks up its route, and should not set the scale.
-  const usual = reads.map(
+  const typicalLatencies = reads.map(
     (own) =>
       quantile(
         own.map(readLatencyUs).filter((us) => us <= silentUs),
@@ -101,7 +101,10 @@ function latencyPlot(
   const hasBands = readers.some(
     (reader) => isReadClientUnanswered(reader) || (reader.history?.silences.length ?? 0) > 0,
   );
-  const goalUs = roundUpToNiceNumber((hasBands ? 1.6 : 1.25) * Math.max(1_000, ...usual, ...present), STEPS);
+  const goalUs = roundUpToNiceNumber(
+    (hasBands ? 1.6 : 1.25) * Math.max(1_000, ...typicalLatencies, ...present),
+    STEPS,
+  );
   const topUs = ease('read top', goalUs);
   const values: ValueAxis = {
     box,
@@ -113,11 +116,11 @@ function latencyPlot(
     grid: { tickPx: 46, label: (us) => (us === 0 ? '0' : formatAxisTickMs(us / 1_000)) },
   };
   const dots = (all: readonly ReadRow[], colour: string): PlotLayer => {
-    const taken = all.map((read) => ({ at: read.until ?? read.at, value: readLatencyUs(read) }));
+    const latencySamples = all.map((read) => ({ at: read.until ?? read.at, value: readLatencyUs(read) }));
     // A slow read's dot is clamped to the plot, but its tooltip gives the full latency.
-    const samples = taken.map(({ at, value }) => ({ at, value: Math.min(0.99 * topUs, value) }));
+    const samples = latencySamples.map(({ at, value }) => ({ at, value: Math.min(0.99 * topUs, value) }));
     const describe = (dot: Sample) =>
-      tooltipFormatter(say.reads.chart.latency)(taken[samples.indexOf(dot)] ?? dot);
+      tooltipFormatter(say.reads.chart.latency)(latencySamples[samples.indexOf(dot)] ?? dot);
     return { is: 'dots', samples, describe, radius: Math.max(1.5, 2.1 * unit), colour, opacity: 0.6 };
   };
   return {
@@ -173,15 +176,22 @@ function silenceLayers(
       opacity: 0.16,
     };
     const textStyle = { colour: colours.bad, weight: 600, size: 12, align: 'center' } as const;
-    const what = to === now && reader.state === 'failing' ? failing : silent;
+    const statusText = to === now && reader.state === 'failing' ? failing : silent;
     const name = readPolicyName(reader, true);
-    const words = [`${name}: ${what}, ${secondsWithTenths(to - since)}`, `${name}: ${what}`, what].find(
-      (each) => penTextWidth(context, each, textStyle) < xOfTime(axis, to) - xOfTime(axis, from) - 4,
-    );
-    const whose: PlotLayer = { is: 'curve', samples: edge(1), colour: colours[reader.colour], width: 1.5 };
-    if (words === undefined || layout.latency.h < 120) return [band, whose];
+    const words = [
+      `${name}: ${statusText}, ${secondsWithTenths(to - since)}`,
+      `${name}: ${statusText}`,
+      statusText,
+    ].find((each) => penTextWidth(context, each, textStyle) < xOfTime(axis, to) - xOfTime(axis, from) - 4);
+    const readerEdge: PlotLayer = {
+      is: 'curve',
+      samples: edge(1),
+      colour: colours[reader.colour],
+      width: 1.5,
+    };
+    if (words === undefined || layout.latency.h < 120) return [band, readerEdge];
     const sample = { at: (from + to) / 2, value: valueAt(0.56) };
-    return [band, whose, { is: 'label', sample, offset: { x: 0, y: 0 }, words, ...textStyle }];
+    return [band, readerEdge, { is: 'label', sample, offset: { x: 0, y: 0 }, words, ...textStyle }];
   });
 }
 
@@ -246,11 +256,11 @@ function latencyLabel(
       ? []
       : [text(words.chart.noReads, box.x + box.w * 0.37, box.y + box.h / 2, textStyle)];
   }
-  const room = layout.isCompact ? 16 : Math.max(32, 42 * unit);
-  const shown = all.slice(0, Math.max(1, Math.floor(box.h / room)));
-  let above = box.y + 0.4 * room - room;
-  return shown.flatMap(({ y, figure, means, colour }, i) => {
-    above = clamp(y - 4, above + room, box.y + box.h - (shown.length - i - 0.35) * room);
+  const rowH = layout.isCompact ? 16 : Math.max(32, 42 * unit);
+  const shownFigures = all.slice(0, Math.max(1, Math.floor(box.h / rowH)));
+  let above = box.y + 0.4 * rowH - rowH;
+  return shownFigures.flatMap(({ y, figure, means, colour }, i) => {
+    above = clamp(y - 4, above + rowH, box.y + box.h - (shownFigures.length - i - 0.35) * rowH);
     return playheadValueShapes(context, axis, above, figure, means, colour);
   });
 }
@@ -287,7 +297,7 @@ function agePlot(
   );
   const y = Number.isNaN(ageUs) ? box.y + box.h / 2 : yOfValue(values, ageUs);
   const figureY = clamp(y - 24 * unit, box.y + 12, box.y + box.h - Math.max(12, 28 * unit));
-  const lacks = replica === undefined ? words.tide.noReplica : words.tide.none;
+  const missingText = replica === undefined ? words.tide.noReplica : words.tide.none;
   return {
     ...values,
     hasPanel: true,
@@ -325,7 +335,7 @@ function agePlot(
     notes: [
       title,
       ...(Number.isNaN(ageUs)
-        ? playheadValueShapes(context, axis, figureY, '–', lacks, colours.ink2)
+        ? playheadValueShapes(context, axis, figureY, '–', missingText, colours.ink2)
         : playheadValueShapes(
             context,
             axis,

@@ -78,14 +78,14 @@ function layersOf(
   chosen: DisasterForecast,
   colours: Palette,
 ): PlotLayer[] {
-  const curves = DRAWN.map((way): PlotLayer => {
-    const samples = forecasts.map(({ at, losses }) => ({ at, value: losses[way]?.rpoMs ?? Number.NaN }));
-    return { is: 'curve', samples, ...recoveryMethodStroke(way, colours) };
+  const curves = DRAWN.map((method): PlotLayer => {
+    const samples = forecasts.map(({ at, losses }) => ({ at, value: losses[method]?.rpoMs ?? Number.NaN }));
+    return { is: 'curve', samples, ...recoveryMethodStroke(method, colours) };
   });
-  const dots = DRAWN.map((way): PlotLayer => {
-    const loss = chosen.losses[way];
+  const dots = DRAWN.map((method): PlotLayer => {
+    const loss = chosen.losses[method];
     const samples = loss === null ? [] : [{ at: chosen.at, value: loss.rpoMs }];
-    return { is: 'dots', samples, radius: 4, colour: recoveryMethodStroke(way, colours).colour };
+    return { is: 'dots', samples, radius: 4, colour: recoveryMethodStroke(method, colours).colour };
   });
   return [...curves, { is: 'mark', at: chosen.at, colour: colours.bad, width: 2 }, ...dots];
 }

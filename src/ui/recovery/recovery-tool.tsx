@@ -54,18 +54,20 @@ function Survey() {
 /** Compares the recovery methods at a chosen disaster time. It starts with the run's own disaster and recovery method, if the run has any. */
 function Ways({ forecasts }: { forecasts: readonly DisasterForecast[] }) {
   const commands = useUi((state) => state.commands);
-  const own = commands.find((command) => command.do === 'disaster' || command.do === 'switchover');
+  const scenarioDisaster = commands.find(
+    (command) => command.do === 'disaster' || command.do === 'switchover',
+  );
   const [place, setPlace] = useState(() =>
-    own === undefined
+    scenarioDisaster === undefined
       ? Math.floor(forecasts.length / 2)
       : Math.max(
           0,
-          forecasts.findLastIndex(({ at }) => at <= own.at),
+          forecasts.findLastIndex(({ at }) => at <= scenarioDisaster.at),
         ),
   );
-  const [way, setWay] = useState<DrillRecoveryMethod>(
-    own?.do === 'switchover'
-      ? own.do
+  const [method, setWay] = useState<DrillRecoveryMethod>(
+    scenarioDisaster?.do === 'switchover'
+      ? scenarioDisaster.do
       : (commands.find((command) => command.do === 'recover')?.way ?? 'nothing'),
   );
   const forecast = must(forecasts[place], 'prospect');
@@ -78,13 +80,13 @@ function Ways({ forecasts }: { forecasts: readonly DisasterForecast[] }) {
       <p className="text-ink-3">{say.recovery.drag}</p>
       <LossChart forecasts={forecasts} place={place} onPlace={setPlace} />
       <div className="mt-3 grid gap-x-8 gap-y-4 @2xl:grid-cols-[6fr_5fr]">
-        <RecoveryMethodsTable forecast={forecast} rehearsals={rehearsals} chosen={way} onChoose={setWay} />
+        <RecoveryMethodsTable forecast={forecast} rehearsals={rehearsals} chosen={method} onChoose={setWay} />
         <Watermarks forecast={forecast} />
       </div>
       <RecoveryMethodDetails
-        way={way}
+        way={method}
         forecast={forecast}
-        rehearsal={rehearsals.find((each) => each.way === way) ?? null}
+        rehearsal={rehearsals.find((each) => each.way === method) ?? null}
       />
     </>
   );

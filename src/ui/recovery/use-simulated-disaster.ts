@@ -20,14 +20,14 @@ export function useDisasterForecasts(): readonly DisasterForecast[] | null {
 /** Simulates each recovery method after a disaster at `at`, and returns the results that have arrived so far. */
 export function useSimulatedRecoveries(at: SimTime): readonly DrillResult[] {
   const { engine, controller } = usePage();
-  const [known, setKnown] = useState<{ at: SimTime; all: readonly DrillResult[] }>({ at, all: [] });
+  const [cached, setKnown] = useState<{ at: SimTime; all: readonly DrillResult[] }>({ at, all: [] });
   useEffect(() => {
-    let wanted = true;
+    let isActive = true;
     const rehearse = async (): Promise<void> => {
       const all: DrillResult[] = [];
-      for (const way of DRILL_RECOVERY_METHODS) {
-        const rehearsal = await engine.rehearse(at, way);
-        if (!wanted || rehearsal === null) return;
+      for (const method of DRILL_RECOVERY_METHODS) {
+        const rehearsal = await engine.rehearse(at, method);
+        if (!isActive || rehearsal === null) return;
         all.push(rehearsal);
         setKnown({ at, all: [...all] });
       }
@@ -37,9 +37,9 @@ export function useSimulatedRecoveries(at: SimTime): readonly DrillResult[] {
       REST_MS,
     );
     return () => {
-      wanted = false;
+      isActive = false;
       clearTimeout(timer);
     };
   }, [engine, controller, at]);
-  return known.at === at ? known.all : [];
+  return cached.at === at ? cached.all : [];
 }

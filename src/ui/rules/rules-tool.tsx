@@ -34,8 +34,8 @@ export function RulesTool() {
   if (scenario === null) return null;
   const { config, rules: switched } = scenario;
   const words = say.rules;
-  const wanted = text.trim();
-  const rules = wanted === '' ? RULES.filter((rule) => areaOfRule(rule) === area) : searchRules(wanted);
+  const query = text.trim();
+  const rules = query === '' ? RULES.filter((rule) => areaOfRule(rule) === area) : searchRules(query);
   const off = rulesSwitchedOff(switched, original?.rules ?? switched);
   const offIn = (id: RuleArea) =>
     RULES.filter((rule) => areaOfRule(rule) === id && off.includes(rule.id)).length;
@@ -44,7 +44,7 @@ export function RulesTool() {
     words: offIn(id) === 0 ? words.areas[id] : `${words.areas[id]} · ${say.header.rulesOff(offIn(id))}`,
   }));
   const seen = new Set<TermId>();
-  const isDial = wanted === '' && area === 'replication';
+  const isDial = query === '' && area === 'replication';
 
   return (
     <div className="flex h-full min-h-0 flex-col max-sm:overflow-y-auto" data-view="rules">
@@ -52,7 +52,7 @@ export function RulesTool() {
         <Switch
           className="chips"
           label={words.area}
-          chosen={wanted === '' ? area : null}
+          chosen={query === '' ? area : null}
           onChoose={(id) => {
             setArea(id);
             setText('');

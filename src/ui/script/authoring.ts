@@ -69,16 +69,26 @@ export async function captionAnchorsAtPlayhead(
   const region = regionOfRef(selection);
   const process = processOfRef(selection, frame);
   const isSelected = region !== null || process !== null;
-  const find = (kinds: readonly TraceKind[], of: Pick<EventPattern, 'region' | 'process'> = {}) =>
-    engine.trace({ before: cursor, region: null, process: null, ...of, text: '', limit: COUNTED_MAX, kinds });
+  const find = (kinds: readonly TraceKind[], scope: Pick<EventPattern, 'region' | 'process'> = {}) =>
+    engine.trace({
+      before: cursor,
+      region: null,
+      process: null,
+      ...scope,
+      text: '',
+      limit: COUNTED_MAX,
+      kinds,
+    });
   const selected = { ...(region !== null && { region }), ...(process !== null && { process }) };
-  const own = isSelected ? (await find(MAJOR_EVENT_KINDS, selected)).records.findLast(isOffered) : undefined;
-  const fault = (await find(FAULTS)).records.findLast(({ n }) => n > (own?.n ?? -1));
+  const selectionRecord = isSelected
+    ? (await find(MAJOR_EVENT_KINDS, selected)).records.findLast(isOffered)
+    : undefined;
+  const fault = (await find(FAULTS)).records.findLast(({ n }) => n > (selectionRecord?.n ?? -1));
   const moments = scenario.beats.map((beat) => captionTimeOf(beat, marks));
   const horizon = latestCaptionTime({ ...scenario, commands }, moments);
   const anchors: CaptionAnchor[] = [];
   let whyNot: NoAnchorReason = isSelected ? 'eventless' : 'unselected';
-  for (const record of [own, fault].filter((each) => each !== undefined)) {
+  for (const record of [selectionRecord, fault].filter((each) => each !== undefined)) {
     const pattern = patternOf(record.event);
     const { kind, role: _, ...subject } = pattern;
     const all = await find([kind], subject);
@@ -118,10 +128,10 @@ export function insertCaption(
   at: SimTime,
   marks: readonly TimeAxisMark[],
 ): readonly CaptionSpec[] {
-  const later = beats.findIndex((beat) => (captionTimeOf(beat, marks) ?? -1) > at);
+  const nextBeatIndex = beats.findIndex((beat) => (captionTimeOf(beat, marks) ?? -1) > at);
   const id =
     added.id === undefined || beats.some((beat) => beat.id === added.id) ? newCaptionId(beats) : added.id;
-  return beats.toSpliced(later < 0 ? beats.length : later, 0, { ...added, id });
+  return beats.toSpliced(nextBeatIndex < 0 ? beats.length : nextBeatIndex, 0, { ...added, id });
 }
 
 /** Binds a caption to another time or event, and moves it to the matching position in the list. Its id and text stay. */

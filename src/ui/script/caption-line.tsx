@@ -40,7 +40,7 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
   };
   const withIds = useRealIds();
   const commands = useUi((state) => state.commands);
-  const known = captionTimeOf(beat, marks);
+  const captionAt = captionTimeOf(beat, marks);
   const isMissed = useUi(
     (state) =>
       state.lesson !== null &&
@@ -50,9 +50,9 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
   const unreached = isMissed ? say.author.never : say.author.notYet;
   const nextAt = next === undefined ? null : captionTimeOf(next, marks);
   const toNext =
-    known === null || nextAt === null
+    captionAt === null || nextAt === null
       ? ''
-      : capitaliseWithServerNames(withIds(playButtonLabel(commands, known, nextAt)));
+      : capitaliseWithServerNames(withIds(playButtonLabel(commands, captionAt, nextAt)));
   return (
     <li className="flex items-start gap-3 border-t border-hairline py-2 max-sm:flex-wrap max-sm:justify-between max-sm:gap-1">
       <div className="flex w-[168px] shrink-0 flex-col gap-1 max-sm:w-[240px]">
@@ -74,7 +74,7 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
               )}
             </span>
             <span className={`num text-2xs ${isMissed ? 'text-warn' : 'text-ink-3'}`}>
-              {known === null ? unreached : formatTimeToMs(known)}
+              {captionAt === null ? unreached : formatTimeToMs(captionAt)}
             </span>
           </>
         )}

@@ -136,8 +136,8 @@ function columnsOf(
 ): KeyAxisColumn[] {
   const equal = 1 / regions.length;
   const narrowest = Math.min(...shares.map((share, i) => (shares[i + 1] ?? 1) - share));
-  const wanted = Math.min(CUT_MIN / w, equal * 0.75);
-  const evenness = narrowest >= wanted ? 0 : (wanted - narrowest) / (equal - narrowest);
+  const minShare = Math.min(CUT_MIN / w, equal * 0.75);
+  const evenness = narrowest >= minShare ? 0 : (minShare - narrowest) / (equal - narrowest);
   const edge = (i: number) => x + w * ((shares[i] ?? 1) * (1 - evenness) + i * equal * evenness);
   return regions.map(({ id, startKey }, i) => ({
     regions: [id],
@@ -155,21 +155,27 @@ function withOpened(
   x: number,
   w: number,
 ): KeyAxisColumn[] | null {
-  const own = columns.find(({ regions }) => regions[0] === opened);
-  if (own === undefined) return null;
+  const openColumn = columns.find(({ regions }) => regions[0] === opened);
+  if (openColumn === undefined) return null;
   const narrowest = Math.min(
-    ...columns.flatMap((column) => (column === own || column.isBin ? [] : [column.w])),
+    ...columns.flatMap((column) => (column === openColumn || column.isBin ? [] : [column.w])),
   );
-  const scale = clamp((w * (1 - OPEN_SHARE)) / (w - own.w || 1), Math.min(1, COLUMN_MIN / narrowest), 1);
-  const openW = w - (w - own.w) * scale;
+  const scale = clamp(
+    (w * (1 - OPEN_SHARE)) / (w - openColumn.w || 1),
+    Math.min(1, COLUMN_MIN / narrowest),
+    1,
+  );
+  const openW = w - (w - openColumn.w) * scale;
   const cellW = clamp(openW * OPEN_CELL.share, OPEN_CELL.leastPx, OPEN_CELL.mostPx);
   if (openW < 2.5 * OPEN_CELL.leastPx) return null;
   let left = x;
   return columns.map((column) => {
-    const placed =
-      column === own ? { ...column, x: left, w: openW, cellW } : { ...column, x: left, w: column.w * scale };
-    left += placed.w;
-    return placed;
+    const placedColumn =
+      column === openColumn
+        ? { ...column, x: left, w: openW, cellW }
+        : { ...column, x: left, w: column.w * scale };
+    left += placedColumn.w;
+    return placedColumn;
   });
 }
 
@@ -222,10 +228,10 @@ function between(
   const distance = record.handle - from;
   const inTable = clamp(distance / (to <= from ? distance + 10 : to - from), 0, 1);
   const tablesEnd = last === null ? Infinity : last.table + Math.sign(last.handle);
-  const here = tables.filter((id) => id >= (first?.table ?? 0) && id < tablesEnd);
-  if (here.length === 0) return inTable;
-  const before = here.filter((id) => id < record.table).length;
-  return (before + (here.includes(record.table) ? inTable : 0)) / here.length;
+  const tablesInRange = tables.filter((id) => id >= (first?.table ?? 0) && id < tablesEnd);
+  if (tablesInRange.length === 0) return inTable;
+  const before = tablesInRange.filter((id) => id < record.table).length;
+  return (before + (tablesInRange.includes(record.table) ? inTable : 0)) / tablesInRange.length;
 }
 
 function betweenWords(k: string, a: string, b: string): number {

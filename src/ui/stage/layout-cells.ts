@@ -29,13 +29,14 @@ export function replicaCellsOfRow({ stores }: StoreRowLayout, frame: Frame, axis
 
   const cells = new Map<number, PlacedCell>();
   for (const peer of stores.flatMap(({ id }) => peersByStore(frame.peers).get(id) ?? [])) {
-    const own = stores.length === 1 && columns.length === axis.columns.length ? peer.own : undefined;
+    const ownRange = stores.length === 1 && columns.length === axis.columns.length ? peer.own : undefined;
     const column =
-      axis.columnOf(peer.region) ?? (own && columns.findLast(({ startKey }) => startKey <= own.startKey));
+      axis.columnOf(peer.region) ??
+      (ownRange && columns.findLast(({ startKey }) => startKey <= ownRange.startKey));
     const region = regions.get(column?.regions[0] ?? 0);
     if (column === undefined || column.isBin || region === undefined) continue;
     if (cells.has(peer.region) && peer.store !== region.leader) continue;
-    const extent = extentOf(own, column, axis);
+    const extent = extentOf(ownRange, column, axis);
     cells.set(peer.region, { peer, column, region, extent });
   }
   return [...cells.values()].sort((a, b) => a.extent.x - b.extent.x);

@@ -289,7 +289,7 @@ function layoutParts<S extends Placed>(
     isCompact: stageW < 640,
     isCrowded: groups.some(({ lines }) => lines.length > 1),
   };
-  const px = (length: number, least: number) => Math.round(Math.max(least, length * unit));
+  const px = (length: number, minPx: number) => Math.round(Math.max(minPx, length * unit));
   const leastChartH = isStacked && only === null ? CHART_LEAST_PX : 0;
   const unsized = { ...traits, w, stageW, px };
   const h =
@@ -304,9 +304,9 @@ function layoutParts<S extends Placed>(
           leastChartH - 10,
           h - leastHeight(unsized, groups, content) - 10,
         );
-  const room: LayoutSpace = { ...unsized, h, chartH };
-  const present = layoutPresent(room, groups, content);
-  const shown = {
+  const space: LayoutSpace = { ...unsized, h, chartH };
+  const present = layoutPresent(space, groups, content);
+  const shownParts = {
     hasPresent: only !== 'latency' && content.isLost !== true,
     hasChart: only === null || only === 'latency',
   };
@@ -315,10 +315,10 @@ function layoutParts<S extends Placed>(
     height: h,
     board: null,
     lost: content.isLost === true ? present.rows.choice : null,
-    ...shown,
+    ...shownParts,
     ...traits,
     ...present.rows,
-    ...layoutChart(room, present, content),
+    ...layoutChart(space, present, content),
   };
 }
 

@@ -30,7 +30,7 @@ export function paintMessages(context: PaintContext, arrows: readonly MessageArr
   for (const line of layout.bands.flatMap((band) => band.lines))
     for (const { process } of line.stores) lines.set(process, line);
   const dead = new Set(frame.stores.flatMap(({ process, health }) => (health === 'down' ? [process] : [])));
-  const named = new Set<string | number>();
+  const labelledKeys = new Set<string | number>();
   // Marks for timers, quorum rounds and faults take precedence over the heartbeat arrows and message names that would cross them.
   const marked = new Set([...frame.timers, ...frame.rounds].map(({ region }) => region));
   const hasMarks = frame.faults.length + marked.size > 0;
@@ -50,9 +50,9 @@ export function paintMessages(context: PaintContext, arrows: readonly MessageArr
     const progress = progressOf(context, arrow, route.least);
     const name = nameOf(arrow);
     // Label at most one arrow of each kind of message, and at most one arrow in each Region.
-    const isFree = !named.has(name) && !named.has(arrow.region) && arrow.progress <= 1;
+    const isFree = !labelledKeys.has(name) && !labelledKeys.has(arrow.region) && arrow.progress <= 1;
     const isNamed = isFree && route.hasRoomForName && !hasMarks;
-    if (isNamed) named.add(name).add(arrow.region);
+    if (isNamed) labelledKeys.add(name).add(arrow.region);
     withOpacity(context, Math.min(1, 2 - arrow.progress), () =>
       paintArrow(context, arrow, route.at, progress, isNamed ? name : ''),
     );
@@ -89,15 +89,15 @@ function routeOf(
   const isShort = Math.abs(to.y - from.y) < 1.5 * Math.max(from.h, to.h);
   const side = reply ? 1 : -1;
   // With many rows, arrows do not curve; the longer a route is, the further from the column's middle it runs.
-  const aside = layout.isCrowded ? Math.min(0.4, Math.abs(to.y - from.y) / (1.2 * layout.height)) : 0.2;
-  const x0 = x + w / 2 + (isShort ? 0 : side * w * aside);
+  const sideShare = layout.isCrowded ? Math.min(0.4, Math.abs(to.y - from.y) / (1.2 * layout.height)) : 0.2;
+  const x0 = x + w / 2 + (isShort ? 0 : side * w * sideShare);
   const bow = isShort || layout.isCrowded ? 0 : side * Math.min(w * 0.22, 24 * layout.unit);
   // An arrow begins with its head clear of the sender's cell.
-  const least = Math.min(0.6, (16 * layout.unit) / Math.abs(y1 - y0));
+  const minShare = Math.min(0.6, (16 * layout.unit) / Math.abs(y1 - y0));
   return {
     // A message's label is drawn between two replica cells, and must not cover their text.
     hasRoomForName: isShort && !layout.isCompact && w > 70 && Math.abs(y1 - y0) >= 11,
-    least,
+    least: minShare,
     at: (share: number): Point => ({ x: x0 + bow * 4 * share * (1 - share), y: y0 + (y1 - y0) * share }),
   };
 }
@@ -115,9 +115,10 @@ function paintArrow(
     arrow.refused === true
       ? colours.accent
       : { vote: colours.accent, append: colours.water, heartbeat: colours.ink3 }[kind];
-  const usual = Math.max(4, (layout.isCrowded ? 4.5 : 6.5) * layout.unit) * (kind === 'heartbeat' ? 0.75 : 1);
+  const defaultSize =
+    Math.max(4, (layout.isCrowded ? 4.5 : 6.5) * layout.unit) * (kind === 'heartbeat' ? 0.75 : 1);
   // Between close rows, an arrowhead must not reach into a cell's text.
-  const size = clamp(Math.abs(pointAt(1).y - pointAt(0).y) / 2, 2.6, usual);
+  const size = clamp(Math.abs(pointAt(1).y - pointAt(0).y) / 2, 2.6, defaultSize);
   const [start, head] = [pointAt(0), pointAt(progress)];
   const fade = ctx.createLinearGradient(start.x, start.y, head.x, head.y);
   fade.addColorStop(0, /^#\w{6}$/.test(colour) ? `${colour}30` : colour);
@@ -130,10 +131,10 @@ function paintArrow(
   ctx.lineWidth = kind === 'heartbeat' ? 1.1 : width;
   ctx.strokeStyle = fade;
   ctx.stroke();
-  const behind = pointAt(progress - 0.02);
+  const trailingPoint = pointAt(progress - 0.02);
   ctx.save();
   ctx.translate(head.x, head.y);
-  ctx.rotate(Math.atan2(head.y - behind.y, head.x - behind.x));
+  ctx.rotate(Math.atan2(head.y - trailingPoint.y, head.x - trailingPoint.x));
   paintHead(context, arrow, size, colour);
   ctx.restore();
   if (arrow.doomed || arrow.waits === true) {
@@ -142,14 +143,15 @@ function paintArrow(
   } else if (arrow.refused === true) {
     // Draw a bar at the end of a refused message's arrow: the message arrives, and is rejected.
     const { x, y } = pointAt(1);
-    horizontalLine(context, x - 1.6 * usual, x + 1.6 * usual, y, { colour, width: 3 });
+    horizontalLine(context, x - 1.6 * defaultSize, x + 1.6 * defaultSize, y, { colour, width: 3 });
   }
   if (name === '') return;
   const textStyle = { colour, weight: 600, halo: colours.sea };
-  const fits = head.x + 2 * size + penTextWidth(context, name, textStyle) < layout.header.x + layout.header.w;
-  drawText(context, name, head.x + (fits ? 2 : -2) * size, pointAt(0.5).y, {
+  const fitsOnRight =
+    head.x + 2 * size + penTextWidth(context, name, textStyle) < layout.header.x + layout.header.w;
+  drawText(context, name, head.x + (fitsOnRight ? 2 : -2) * size, pointAt(0.5).y, {
     ...textStyle,
-    align: fits ? 'left' : 'right',
+    align: fitsOnRight ? 'left' : 'right',
   });
 }
 

@@ -51,7 +51,7 @@ export function paintFollowedWrite(context: PaintContext, tideY: number | null):
   const { narrative, layout, axis, colours, frame, now } = context;
   const { followed } = narrative;
   if (followed === null || now < followed.write.at) return;
-  const has = (at: number | null) => at !== null && at <= now;
+  const hasHappened = (at: number | null) => at !== null && at <= now;
   const x = xOfWrite(followed.write, axis);
   const holders = regionsById(frame.regions).get(followed.region)?.stores ?? [];
   const lines = layout.bands
@@ -64,26 +64,26 @@ export function paintFollowedWrite(context: PaintContext, tideY: number | null):
   const bottom = layout.target?.y ?? middle(lines.at(-1));
   const share = clamp((now - followed.write.at) / (followed.stampedAt - followed.write.at), 0, 1);
   let reach = top + (middle(leader) - top) * share;
-  if (has(followed.committedAt)) reach = middle(lines.at(-1));
-  if (has(followed.answeredAt)) reach = tideY ?? reach;
+  if (hasHappened(followed.committedAt)) reach = middle(lines.at(-1));
+  if (hasHappened(followed.answeredAt)) reach = tideY ?? reach;
   const solid = { colour: colours.accent, width: 2 };
   // Interrupt the write's line at the header, so that the Region's name stays readable.
   verticalLine(context, x, top, Math.min(reach, layout.header.y + 4), solid);
   const below = layout.header.y + layout.header.h - 4;
   if (reach > below) verticalLine(context, x, below, reach, solid);
-  const rest = Math.max(reach, below);
-  if (has(followed.copiedAt)) {
-    verticalLine(context, x, rest, bottom, solid);
+  const remainderY = Math.max(reach, below);
+  if (hasHappened(followed.copiedAt)) {
+    verticalLine(context, x, remainderY, bottom, solid);
     paintArrowhead(context, x, bottom, 5.5, colours.accent);
   } else
     withOpacity(context, 0.55, () =>
-      verticalLine(context, x, rest, bottom, { ...solid, width: 1.5, dashes: [1.5, 4] }),
+      verticalLine(context, x, remainderY, bottom, { ...solid, width: 1.5, dashes: [1.5, 4] }),
     );
   for (const line of lines)
-    if (has(line === leader ? followed.stampedAt : followed.committedAt))
+    if (hasHappened(line === leader ? followed.stampedAt : followed.committedAt))
       drawDot(context, { x, y: middle(line) }, 4.5, colours.accent, colours.panel);
-  if (tideY !== null && has(followed.answeredAt))
-    paintFollowedWriteDot(context, { x, y: tideY }, has(followed.resolvedAt));
+  if (tideY !== null && hasHappened(followed.answeredAt))
+    paintFollowedWriteDot(context, { x, y: tideY }, hasHappened(followed.resolvedAt));
 }
 
 /** Paints the followed write as a dot in the resolved-ts view (tide). The dot is hollow until the resolved ts has passed the write. */
@@ -105,11 +105,11 @@ export function paintArrowhead(
   colour: string,
   direction = 1,
 ): void {
-  const back = y - 1.8 * size * direction;
+  const baseY = y - 1.8 * size * direction;
   tracePath(context, [
     { x, y },
-    { x: x - size, y: back },
-    { x: x + size, y: back },
+    { x: x - size, y: baseY },
+    { x: x + size, y: baseY },
   ]);
   context.ctx.fillStyle = colour;
   context.ctx.fill();

@@ -37,15 +37,15 @@ export function announcementsBetween(before: AnnouncerInput, after: AnnouncerInp
 export function joinAnnouncements(waiting: readonly Announcement[]): string {
   const isMinor = ({ weight }: Announcement) => weight === 'minor';
   const ranked = [...waiting.filter(isMinor), ...waiting.filter((one) => !isMinor(one))];
-  const left = ranked.length > TOLD_MAX + 1 ? ranked.slice(0, -TOLD_MAX) : [];
-  const sentences = waiting.filter((one) => !left.includes(one)).map(({ words }) => words);
-  return [...sentences, ...(left.length === 0 ? [] : [say.live.more(left.length)])].join(' ');
+  const omitted = ranked.length > TOLD_MAX + 1 ? ranked.slice(0, -TOLD_MAX) : [];
+  const sentences = waiting.filter((one) => !omitted.includes(one)).map(({ words }) => words);
+  return [...sentences, ...(omitted.length === 0 ? [] : [say.live.more(omitted.length)])].join(' ');
 }
 
 function violations(before: Frame, after: Frame): Announcement[] {
-  const [known, violated] = [before.outcome.safety.violated, after.outcome.safety.violated];
+  const [violatedBefore, violated] = [before.outcome.safety.violated, after.outcome.safety.violated];
   return after.checks
-    .filter(({ id }) => violated.includes(id) && !known.includes(id))
+    .filter(({ id }) => violated.includes(id) && !violatedBefore.includes(id))
     .map((check) => ({ weight: 'urgent', words: say.live.violated(translateCheck(check.id, check.title)) }));
 }
 
@@ -62,10 +62,12 @@ function leaders(before: Frame, after: Frame): Announcement[] {
 
 /** Returns the announcements of commands, faults, heals and refused commands. */
 function actions(before: AnnouncerInput, after: AnnouncerInput): Announcement[] {
-  const known = new Set(before.marks.map(nameOf));
+  const knownMarks = new Set(before.marks.map(nameOf));
   return after.marks
     .filter(({ kind }) => kind === 'command' || kind === 'fault' || kind === 'heal' || kind === 'refused')
-    .filter((mark) => mark.at <= after.frame.at && (mark.at > before.frame.at || !known.has(nameOf(mark))))
+    .filter(
+      (mark) => mark.at <= after.frame.at && (mark.at > before.frame.at || !knownMarks.has(nameOf(mark))),
+    )
     .map(({ kind, says }) => ({ weight: kind === 'refused' ? 'urgent' : 'major', words: `${tell(says)}.` }));
 }
 
@@ -80,7 +82,7 @@ function verdict(before: Frame, after: Frame): Announcement[] {
 }
 
 function few(announcements: readonly Announcement[], rest: (count: number) => string): Announcement[] {
-  const left = announcements.length - TOLD_MAX;
-  if (left <= 1) return [...announcements];
-  return [...announcements.slice(0, TOLD_MAX), { weight: 'minor', words: rest(left) }];
+  const excessCount = announcements.length - TOLD_MAX;
+  if (excessCount <= 1) return [...announcements];
+  return [...announcements.slice(0, TOLD_MAX), { weight: 'minor', words: rest(excessCount) }];
 }

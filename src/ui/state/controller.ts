@@ -88,15 +88,15 @@ export class Controller {
     this.stop();
     const loaded = this.replace(async (request) => {
       const isContinued = history !== undefined && isDeepEqual(history.present.document, scenario);
-      const own = isContinued
+      const runHistory = isContinued
         ? history
         : historyOf(scenario, await fetchOriginalScenario(scenario, view.clicks));
       return this.open(request, {
         ...view,
         scenario,
-        original: own.present.original,
+        original: runHistory.present.original,
         origin,
-        kept: { history: own },
+        kept: { history: runHistory },
       });
     });
     this.recorded = this.turns.settled();
@@ -237,11 +237,11 @@ export class Controller {
     const { selection, frame } = this.store.getState();
     const region = regionOfRef(selection);
     const process = processOfRef(selection, frame);
-    const found =
+    const stepResult =
       region === null && process === null
         ? fail(say.timeline.selectFirst)
         : await this.runUntil({ on: 'thing', region, process });
-    if (!found.ok) this.toast('info', found.error);
+    if (!stepResult.ok) this.toast('info', stepResult.error);
   }
 
   /** Seeks back to the last trace record before the playhead. */
@@ -256,12 +256,12 @@ export class Controller {
 
   /** Seeks to the time that `find` returns. `find` may move the engine's cursor while it searches, which the page does not show. */
   async seekFound(find: (engine: EngineCalls) => Promise<SimTime | null>): Promise<boolean> {
-    const found = await this.takeStep(async (request) => {
+    const foundAt = await this.takeStep(async (request) => {
       const at = await find(this.engine);
       await this.run.travel(request, at ?? this.run.moment);
       return at;
     });
-    return found !== null;
+    return foundAt !== null;
   }
 
   /**
@@ -269,7 +269,7 @@ export class Controller {
    * ends the search.
    */
   async runUntil(condition: RunCondition): Promise<Result<string>> {
-    const met = this.takeStep(async (request): Promise<Result<string>> => {
+    const pendingResult = this.takeStep(async (request): Promise<Result<string>> => {
       this.store.setState({ waiting: condition });
       try {
         do {
@@ -284,7 +284,7 @@ export class Controller {
         this.run.arrive();
       }
     });
-    return orStopped(await met);
+    return orStopped(await pendingResult);
   }
 
   /** Queues a single step. The run is paused, and the inspector then shows what the step has changed. */
@@ -356,8 +356,8 @@ export class Controller {
         return fail(ifNone);
       }
       const { document, leftAt } = history.present;
-      const stays = leftAt === undefined || sharesTimeline(document, before.present.document);
-      return ok({ history, names: [WHOLE_DOCUMENT], moment: (now) => (stays ? now : leftAt) });
+      const keepsMoment = leftAt === undefined || sharesTimeline(document, before.present.document);
+      return ok({ history, names: [WHOLE_DOCUMENT], moment: (now) => (keepsMoment ? now : leftAt) });
     });
   }
 
@@ -376,11 +376,15 @@ export class Controller {
       const change = await recorded;
       if (!change.ok) return change;
       const { history, before, moment } = change.value;
-      const shown = await this.show(request, history.present, moment?.(this.run.moment) ?? this.run.moment);
-      if (shown.ok) return ok(true);
+      const showResult = await this.show(
+        request,
+        history.present,
+        moment?.(this.run.moment) ?? this.run.moment,
+      );
+      if (showResult.ok) return ok(true);
       if (this.store.getState().history === history)
         this.record(history, { history: before, names: [WHOLE_DOCUMENT] });
-      return this.refuse(shown.error);
+      return this.refuse(showResult.error);
     });
   }
 
@@ -469,12 +473,15 @@ export class Controller {
       before,
       limit: 1_000,
     });
-    const begun = records.findLast(
+    const beginEvent = records.findLast(
       ({ event }) => event.kind === 'txn.begun' && event.request === request,
     )?.event;
-    if (begun?.kind === 'txn.begun')
+    if (beginEvent?.kind === 'txn.begun')
       this.select(
-        refTo.txn({ name: begun.says[0] === 'bank.named' ? begun.says[1] : null, startTs: begun.startTs }),
+        refTo.txn({
+          name: beginEvent.says[0] === 'bank.named' ? beginEvent.says[1] : null,
+          startTs: beginEvent.startTs,
+        }),
       );
   }
 

@@ -124,8 +124,8 @@ export function describeEntity(frame: Frame, ref: EntityRef): EntityDescription 
     case 'changefeed':
       return { name: say.cards.changefeed(id), lines: [] };
     case 'view': {
-      const found = materializedViewOfRef(ref, frame);
-      return found && { name: say.streams.view(found.view.name), lines: [found.view.sql] };
+      const viewMatch = materializedViewOfRef(ref, frame);
+      return viewMatch && { name: say.streams.view(viewMatch.view.name), lines: [viewMatch.view.sql] };
     }
     case 'txn': {
       const open = frame.transactions?.open.find((txn) => txnHasId(txn, id));

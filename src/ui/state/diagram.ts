@@ -29,28 +29,28 @@ export async function fetchSpaceTimeDiagram(
   const { diagram, cursor, playing, range } = state;
   const region = regionOfRef(activeFilterRef(state)) ?? 0;
   if (range !== null) return engine.spaceTime(range.from, range.to, region);
-  const around = (spanUs: SimTime) => {
+  const diagramAround = (spanUs: SimTime) => {
     const from = Math.max(0, Math.floor(cursor - spanUs * (1 - AHEAD)));
     return engine.spaceTime(from, from + spanUs, region);
   };
-  if (diagram.spanUs !== null || playing) return around(diagram.spanUs ?? LEAST_US.playing);
+  if (diagram.spanUs !== null || playing) return diagramAround(diagram.spanUs ?? LEAST_US.playing);
   const isAboutBarriers = (state.frame?.streams.length ?? 0) > 0 && activeFilterRef(state) === null;
   // If no time span has a whole Raft exchange, use the shortest span that has any message. A cluster of one store has no Raft messages, and
   // the longest span would leave no room for labels.
   let firstWithAny: SpaceTimeDiagramData | null = null;
   let withinOneNode: TimeRange | null = null;
   for (const spanUs of DIAGRAM_TIME_SPANS_US.filter((us) => us >= LEAST_US.paused)) {
-    const data = await around(spanUs);
+    const data = await diagramAround(spanUs);
     if (data.cut || hasPointedMessage(data, state)) return data;
     if (isAboutBarriers) {
-      const way = lastBarrierIn(data, cursor, /^stream\.barrier$/);
-      if (way !== null) return engine.spaceTime(way.from, way.to, region);
+      const barrierRange = lastBarrierIn(data, cursor, /^stream\.barrier$/);
+      if (barrierRange !== null) return engine.spaceTime(barrierRange.from, barrierRange.to, region);
       withinOneNode ??= lastBarrierIn(data, cursor, INJECTS);
     } else if (hasRaftExchange(data, region, cursor)) return data;
     if (messagesOf(data).some(({ dueAt }) => dueAt <= cursor)) firstWithAny ??= data;
   }
   if (withinOneNode !== null) return engine.spaceTime(withinOneNode.from, withinOneNode.to, region);
-  return firstWithAny ?? around(LEAST_US.paused);
+  return firstWithAny ?? diagramAround(LEAST_US.paused);
 }
 
 function messagesOf({ items, pending }: SpaceTimeDiagramData): SpaceTimeMessage[] {

@@ -79,11 +79,11 @@ export async function selectMessage(controller: Controller, by: 1 | -1): Promise
   if (playing && tool === null) await controller.idle().then(() => new Promise(requestAnimationFrame));
   if (tool === null && openAdjacentArrow(controller, by)) return;
   const { frame, selection, familiesOff } = controller.store.getState();
-  const found = frame === null ? null : adjacentMessage(frame, selection, by, familiesOff);
-  if (found === null) {
+  const adjacentRef = frame === null ? null : adjacentMessage(frame, selection, by, familiesOff);
+  if (adjacentRef === null) {
     controller.toast('info', say.map.noMessages);
     return;
   }
-  controller.select(found);
+  controller.select(adjacentRef);
   showTool(controller, 'messages');
 }

@@ -8,10 +8,10 @@ export async function openTradeOffPlot(
   { vary = '', point, at = null }: Partial<Viewpoint> = {},
 ): Promise<void> {
   const { store, controller } = services;
-  const asked: TradeOffState = { runner: null, plan: null, answers: [], chosen: null, sentence: '' };
-  store.setState({ ...PAUSED, tradeOff: asked });
+  const pendingState: TradeOffState = { runner: null, plan: null, answers: [], chosen: null, sentence: '' };
+  store.setState({ ...PAUSED, tradeOff: pendingState });
   const [{ TradeOffRunner }] = await Promise.all([import('./trade-off-runner.ts'), controller.settled()]);
   const { tradeOff, history } = store.getState();
-  if (tradeOff === asked && history !== null)
+  if (tradeOff === pendingState && history !== null)
     await new TradeOffRunner(services, history.present).begin(vary, point, at);
 }

@@ -122,12 +122,12 @@ export class Playback {
       this.isBehind = moved.frame.at < Math.floor(target);
       // Drop the answer if a pause or another request came meanwhile.
       if (this.frameRequest === null || turns.length > 0) return;
-      const met = moved.met ?? null;
-      if (watch !== null) watch.met = met;
-      publisher.take(moved, met === null ? target : null);
+      const metCondition = moved.met ?? null;
+      if (watch !== null) watch.met = metCondition;
+      publisher.take(moved, metCondition === null ? target : null);
       publisher.measureRate();
       this.follow();
-      if (met !== null || isPlayheadAtEnd(store.getState())) store.setState(PAUSED);
+      if (metCondition !== null || isPlayheadAtEnd(store.getState())) store.setState(PAUSED);
     } catch (error) {
       crashed(error);
     } finally {

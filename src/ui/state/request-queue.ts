@@ -43,9 +43,9 @@ export class RequestQueue {
     const done = this.last.then(() => this.carryOut(request, queued));
     this.last = done;
     // The caller of an interrupted request also waits for the request that interrupted it, so that the page has arrived somewhere.
-    const shown = done.then(() => queued.overtakenBy);
-    if (overtakes && before !== undefined) before.overtakenBy = shown;
-    await shown;
+    const whenShown = done.then(() => queued.overtakenBy);
+    if (overtakes && before !== undefined) before.overtakenBy = whenShown;
+    await whenShown;
     return done;
   }
 

@@ -27,11 +27,11 @@ export function ruleToExplain({
   if (scenario === null) return null;
   const story = libraryDoc(scenario.id);
   const switched = scenario.rules.off.filter((id) => story?.rules.off.includes(id) !== true);
-  const own = switched.length === 0 ? safetyRuleOfStory(scenario.id) : ruleById(switched.join());
+  const ownRule = switched.length === 0 ? safetyRuleOfStory(scenario.id) : ruleById(switched.join());
   const isStory = isDeepEqual({ ...scenario, commands, rules: story?.rules }, story);
-  const isKnown = own !== null && isShownBy(own, scenario.id) && (isStory || !runHasFindings(run));
-  const found = runHasFindings(run) || switched.length > 0 ? EXPLAIN_ANY_VIOLATION : null;
-  return ruleRunWasOpenedFrom({ scenario, openedFromRule }) ?? (isKnown ? own.id : found);
+  const isKnown = ownRule !== null && isShownBy(ownRule, scenario.id) && (isStory || !runHasFindings(run));
+  const fallback = runHasFindings(run) || switched.length > 0 ? EXPLAIN_ANY_VIOLATION : null;
+  return ruleRunWasOpenedFrom({ scenario, openedFromRule }) ?? (isKnown ? ownRule.id : fallback);
 }
 
 /** True if the run has a violation or another finding, as far as it has been computed. */

@@ -132,10 +132,10 @@ export class Run {
     baseline: ScenarioDoc | null = null,
   ): Promise<void> {
     const { engine, crashed } = this.services;
-    const mine = ++this.preparations;
+    const preparationId = ++this.preparations;
     const isOpen = () => !this.store.signal.aborted && this.store.getState().opening === null;
     const work = async (portion: () => Promise<boolean>) => {
-      while (mine === this.preparations && isOpen() && isWanted()) if (await portion()) return;
+      while (preparationId === this.preparations && isOpen() && isWanted()) if (await portion()) return;
     };
     if (baseline !== null && isOpen())
       this.nextSpare ??= this.services.startSpareEngine(new AbortController().signal);

@@ -38,8 +38,8 @@ function stepPace(state: UiState, episodes: readonly CommandEpisode[]): readonly
   if (countUserClicksInEpisode(episode) > 1 && !hasStepsOfWrite(description)) return [...stop, ...undo];
   const slow = [...slowMotionForSteps(description.stepsFrom, description.steps, rate), ...undo];
   if (episode === null || (experiment?.closedAt ?? null) !== null) return [...stop, ...slow];
-  const known = Math.max(episode.lastAt, (experiment?.reached ?? 0) - STEP_DISPLAY_US * rate);
-  return [...stop, ...slow, { from: known, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
+  const knownUntil = Math.max(episode.lastAt, (experiment?.reached ?? 0) - STEP_DISPLAY_US * rate);
+  return [...stop, ...slow, { from: knownUntil, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
 }
 
 function hasStepsOfWrite({ followed }: Narrative): boolean {

@@ -56,14 +56,14 @@ export function timelineFlagsOf({
     const words = mark.kind === 'refused' ? refusedWords(text) : did;
     return { at, kind: mark.kind, words, command: index, pending: false };
   });
-  const alone = [
+  const standaloneMarks = [
     ...firstViolations(marks).map(({ mark }) => mark),
     ...marks.filter(({ kind }) => kind === 'drained' || kind === 'outage'),
   ];
-  for (const { at, kind, says, command } of alone)
+  for (const { at, kind, says, command } of standaloneMarks)
     if (command === null) flags.push({ at, kind, words: tell(says), command, pending: false });
   return flags.filter(({ command }) => {
-    const own = commands[command ?? -1];
-    return !isContinueRunCommand(own) && !isTestWrite(own, commands);
+    const markCommand = commands[command ?? -1];
+    return !isContinueRunCommand(markCommand) && !isTestWrite(markCommand, commands);
   });
 }

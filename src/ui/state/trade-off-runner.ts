@@ -190,12 +190,12 @@ export class TradeOffRunner {
       (each) =>
         isSameSetting && before !== undefined && linkNameOfChartPoint(each) === linkNameOfChartPoint(before),
     );
-    const own = points.find(({ run, value }) =>
+    const defaultPoint = points.find(({ run, value }) =>
       dial
         ? value === TRADE_OFF_DIALS[dial].opensOn
         : isSameRun(run, { ...this.scenario, untilUs: run.untilUs }),
     );
-    return must(same ?? own ?? points[0], 'a point');
+    return must(same ?? defaultPoint ?? points[0], 'a point');
   }
 
   private answerTo(run: ScenarioDoc): PointResults | null {

@@ -91,9 +91,9 @@ export function lessonAddress(state: UiState): PageAddress | null {
   const viewpoint = lesson.isOpen
     ? { ...NO_VIEWPOINT, ...stopOf(lesson) }
     : viewStateForLink(state, initialStageView(lesson.run, state));
-  const asked = lesson.isOpen && lesson.isAsking && ({ isQuestion: true } as const);
+  const questionFlag = lesson.isOpen && lesson.isAsking && ({ isQuestion: true } as const);
   if (screen.kind === 'path')
-    return { kind: 'path', design: screen.design, step: screen.step, viewpoint, ...asked };
+    return { kind: 'path', design: screen.design, step: screen.step, viewpoint, ...questionFlag };
   const isExplaining = lesson.explainsScreen === true && screen.kind === 'run' && state.tradeOff === null;
   return isExplaining ? { kind: 'explain', viewpoint } : null;
 }

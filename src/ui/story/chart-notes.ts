@@ -51,7 +51,7 @@ export function separateOverlappingNotes(pen: CanvasPen, layout: StageLayout, pl
  */
 export function fitLabels(pen: CanvasPen, plot: Plot, axis: TimeAxis, notes: readonly Rect[]): Plot {
   const isInside = (x: number) => x >= plot.box.x && x <= plot.box.x + plot.box.w;
-  const taken = [...notes];
+  const occupiedBoxes = [...notes];
   const fit = (layer: PlotLayer): PlotLayer | [] => {
     if (layer.is !== 'label') return layer;
     const align = layer.align === 'right' ? 'left' : 'right';
@@ -59,10 +59,11 @@ export function fitLabels(pen: CanvasPen, plot: Plot, axis: TimeAxis, notes: rea
     const fitting = (layer.align === 'center' ? [layer] : [layer, mirrored]).find((label) => {
       const box = labelBox(pen, label, plot, axis);
       return (
-        [box.x, box.x + box.w].every(isInside) && !taken.some((note) => overlaps(inflateRect(note, 2), box))
+        [box.x, box.x + box.w].every(isInside) &&
+        !occupiedBoxes.some((note) => overlaps(inflateRect(note, 2), box))
       );
     });
-    if (fitting !== undefined) taken.push(labelBox(pen, fitting, plot, axis));
+    if (fitting !== undefined) occupiedBoxes.push(labelBox(pen, fitting, plot, axis));
     return fitting ?? [];
   };
   return { ...plot, layers: plot.layers.flatMap(fit) };

@@ -87,11 +87,11 @@ export function curveLayers(curves: readonly DesignMetricCurve[]): PlotLayer[] {
 }
 
 function piecesOf(samples: readonly Sample[], gapUs: number): Sample[][] {
-  const starts = samples.flatMap(({ at }, i) => {
+  const startIndexes = samples.flatMap(({ at }, i) => {
     const before = samples[i - 1];
     return before === undefined || at - before.at > gapUs ? i : [];
   });
-  return starts.map((start, i) => samples.slice(start, starts[i + 1]));
+  return startIndexes.map((start, i) => samples.slice(start, startIndexes[i + 1]));
 }
 
 /** Places the curves' current values, as many as fit, each at the end of its curve or as near as the other values allow. */
@@ -102,8 +102,8 @@ export function curveEndLabels(
   curves: readonly DesignMetricCurve[],
 ): Shape[] {
   const { box } = values;
-  const room = context.layout.isCompact ? 15 : Math.max(32, 42 * context.unit);
-  const placed = curves
+  const rowH = context.layout.isCompact ? 15 : Math.max(32, 42 * context.unit);
+  const placedFigures = curves
     .flatMap(({ samples, figure, colour }) => {
       const last = samples.at(-1);
       return figure === null || last === undefined
@@ -111,12 +111,12 @@ export function curveEndLabels(
         : { ...figure, colour, y: yOfValue(values, last.value) - 4 };
     })
     .sort((a, b) => a.y - b.y)
-    .slice(0, Math.max(1, Math.floor(box.h / room)));
-  const highest = box.y + (values.padding?.top ?? 0) + room / 3;
+    .slice(0, Math.max(1, Math.floor(box.h / rowH)));
+  const highest = box.y + (values.padding?.top ?? 0) + rowH / 3;
   let above = -Infinity;
-  return placed.flatMap(({ words, meaning, colour, y }, i) => {
-    const lowest = box.y + box.h - room * (placed.length - i - 0.3);
-    above = clamp(Math.max(y, above + room), highest, Math.max(highest, lowest));
+  return placedFigures.flatMap(({ words, meaning, colour, y }, i) => {
+    const lowest = box.y + box.h - rowH * (placedFigures.length - i - 0.3);
+    above = clamp(Math.max(y, above + rowH), highest, Math.max(highest, lowest));
     return playheadValueShapes(context, axis, above, words, meaning, colour);
   });
 }
@@ -125,7 +125,7 @@ export function curveEndLabels(
 export function legendNote(context: PaintContext, box: Rect, words: string): Shape[] {
   const { layout, colours, unit } = context;
   const textStyle = { colour: colours.ink2, size: 12, align: 'right', halo: colours.paper } as const;
-  const fits = penTextWidth(context, words, textStyle) <= box.w - TITLE_PX * Math.max(0.9, unit);
-  if (layout.isStacked || !fits || hasRangeButtonsBesideTitle(context)) return [];
+  const fitsInWidth = penTextWidth(context, words, textStyle) <= box.w - TITLE_PX * Math.max(0.9, unit);
+  if (layout.isStacked || !fitsInWidth || hasRangeButtonsBesideTitle(context)) return [];
   return [text(words, box.x + box.w, box.y - chartTitleOffset(layout) + 2, textStyle)];
 }

@@ -79,7 +79,7 @@ export function designMetricPlot(
   const { state, colours, layout, now } = context;
   const quantity = QUANTITIES[chart];
   const compared = currentBaselineComparison(state);
-  const [own, baseline] = compared === null ? [] : comparisonSidesOf(compared);
+  const [ownSide, baseline] = compared === null ? [] : comparisonSidesOf(compared);
   const curve = (side: ComparisonSide | undefined, isOwn: boolean): DesignMetricCurve => {
     const series = isOwn ? state.series : (compared?.baseline?.series ?? null);
     const { samples, gapUs, value } = lineOf(quantity, series, side, axis.window.from, now);
@@ -93,7 +93,7 @@ export function designMetricPlot(
       describe: tooltipFormatter(meaning || say.designs.charts[chart].title, quantity.exact),
     };
   };
-  const curves = [curve(own, true), ...(baseline === undefined ? [] : [curve(baseline, false)])];
+  const curves = [curve(ownSide, true), ...(baseline === undefined ? [] : [curve(baseline, false)])];
   const box = must(layout.panels[0], 'the panel of a design');
   const padding = { top: layout.isStacked ? TITLE_LINE_PX : 0, bottom: 0 };
   const values = { ...valueAxisFor(context, box, curves, quantity, ease), padding };
@@ -156,8 +156,8 @@ function lineOf(
   if (figure === null) return { samples: measured, gapUs: Infinity, value: null };
   const value = figure * quantity.factor;
   // Keep showing the data that a disaster lost, even after the disaster has scrolled off the chart.
-  const kept = side.frame.recovery === null ? [] : [{ at: measured.at(-1)?.at ?? from, value }];
-  return { samples: [...measured, ...kept, { at: now, value }], gapUs: Infinity, value };
+  const heldSamples = side.frame.recovery === null ? [] : [{ at: measured.at(-1)?.at ?? from, value }];
+  return { samples: [...measured, ...heldSamples, { at: now, value }], gapUs: Infinity, value };
 }
 
 /** Names the baseline inside the plot on a phone, which has no room for a name below each value, nor for the table. */

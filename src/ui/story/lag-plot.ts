@@ -151,7 +151,7 @@ function lagLabel(
   const { colours, frame, now, unit, changefeed, state } = context;
   const { box } = values;
   const words = say.story.chart;
-  const within = (y: number) => clamp(y - 4, box.y + 12, box.y + box.h - Math.max(12, 28 * unit));
+  const clampY = (y: number) => clamp(y - 4, box.y + 12, box.y + box.h - Math.max(12, 28 * unit));
   const us = context.lagUs ?? changefeedLagUs(frame, changefeed);
   if (us !== null && curve !== undefined && curve.checkpoint !== null) {
     const ageUs = lagAt(curve.checkpoint, now);
@@ -167,7 +167,7 @@ function lagLabel(
       ...playheadValueShapes(
         context,
         axis,
-        within(yOfValue(values, figureUs)),
+        clampY(yOfValue(values, figureUs)),
         secondsWithTenths(us),
         meaning,
         colours.deep,
@@ -175,12 +175,12 @@ function lagLabel(
     ];
   }
   if (frame.recovery === null) return [];
-  const lost = briefDuration(frame.recovery.rpoMs * 1_000);
+  const rpoText = briefDuration(frame.recovery.rpoMs * 1_000);
   return playheadValueShapes(
     context,
     axis,
-    within(box.y + box.h / 2),
-    lost,
+    clampY(box.y + box.h / 2),
+    rpoText,
     words[missingOrLostLabel(frame.recovery)],
     colours.accent,
   );

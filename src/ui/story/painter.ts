@@ -116,15 +116,15 @@ export class StagePainter {
       state.heldWindow ?? chartWindowAt(state, now, ease('past', visiblePastDurationUs(state, now)));
     this.window = window;
     const { layout } = scene;
-    const shown = layout.showsReads ? reads : null;
-    const goalUs = (shown?.readAgeAxisDepth ?? depthOfLag)(context, window);
+    const readsModule = layout.showsReads ? reads : null;
+    const goalUs = (readsModule?.readAgeAxisDepth ?? depthOfLag)(context, window);
     const depthUs = ease('depth', goalUs);
 
     this.messages = [];
     if (layout.hasPresent) {
       paintRegionBins(context);
-      shown?.paintSafeTsView(context, depthUs, ease);
-      const followedY = shown === null ? this.paintTide(context, depthUs, ease, txns) : null;
+      readsModule?.paintSafeTsView(context, depthUs, ease);
+      const followedY = readsModule === null ? this.paintTide(context, depthUs, ease, txns) : null;
       if (!scene.hidden.has('cluster')) {
         paintWriteTraffic(context);
         paintHighlights(context);
@@ -137,18 +137,18 @@ export class StagePainter {
     }
     if (layout.hasChart)
       this.lagSpots = paintChart(context, window, (axis) => {
-        const plots = (shown?.readLatencyAndAgePlots ?? writePlots)(
+        const plots = (readsModule?.readLatencyAndAgePlots ?? writePlots)(
           context,
           axis,
           downwardLagScale(depthUs, goalUs),
           ease,
         );
-        const plot = shown === null ? plots.find(({ box }) => box === layout.latency) : undefined;
+        const plot = readsModule === null ? plots.find(({ box }) => box === layout.latency) : undefined;
         const reachPx = chartHitRadiusPx(layout);
         this.dots =
           plot === undefined ? null : { writes: state.journal?.writes ?? [], now, reachPx, plot, axis };
         this.chart = { plots, axis };
-        return txns === null || shown !== null ? plots : txns.withTxnLayers(context, axis, plots);
+        return txns === null || readsModule !== null ? plots : txns.withTxnLayers(context, axis, plots);
       });
     for (const listener of this.listeners) listener();
   }
@@ -262,14 +262,14 @@ function paintChart(
     coveredPx: isTradeOffSwitchOnTimeline(layout, state) ? AXIS_SWITCH_PX : (layout.timelineCoveredPx ?? 0),
   };
   const { plots, boxes } = separateOverlappingNotes(context, layout, plotsOn(axis));
-  const placed = plots.map((plot) => fitLabels(context, plot, axis, boxes));
-  const costs = placeDisruptionLabels(context, axis, placed, [
+  const fittedPlots = plots.map((plot) => fitLabels(context, plot, axis, boxes));
+  const costs = placeDisruptionLabels(context, axis, fittedPlots, [
     ...boxes,
-    ...placed.flatMap((plot) => labelBoxes(context, plot, axis)),
+    ...fittedPlots.flatMap((plot) => labelBoxes(context, plot, axis)),
   ]);
   const avoids = [...boxes, ...costs.boxes];
   const cursor = { at: now, colour: colours.ink, width: 1.3, avoids };
-  const shaded = placed.map((plot) => ({
+  const shaded = fittedPlots.map((plot) => ({
     ...plot,
     layers: [...selectedRangeLayers(context), ...plot.layers],
   }));

@@ -39,7 +39,7 @@ export function placeDisruptionLabels(
 ) {
   const { colours, state, frame, now } = context;
   const textStyle = { colour: colours.accent, size: 12.5, weight: 600 };
-  const [placed, dots, spots]: [Placed[], Shape[], LagSpikeHitArea[]] = [[], [], []];
+  const [placedLabels, dots, spots]: [Placed[], Shape[], LagSpikeHitArea[]] = [[], [], []];
   for (const [place, plot] of plots.entries()) {
     const quantity = quantityOf(context, plot);
     const costs = (quantity === null ? [] : disruptionsOnPlot(quantity, place, state, frame, now)).filter(
@@ -50,14 +50,14 @@ export function placeDisruptionLabels(
       labels.length > 0 && (quantity === 'latency' || quantity === 'reads')
         ? requestPointsOf(plot, axis)
         : [];
-    const fit = (label: DisruptionCauseLabel, beside: readonly Placed[]): Placed[] => {
+    const fit = (label: DisruptionCauseLabel, siblingLabels: readonly Placed[]): Placed[] => {
       const { cost, from } = label;
       const words = truncateToWidth(context, wordsOf(label, context), plot.box.w - 4 * PADDING_PX, textStyle);
       const w = penTextWidth(context, words, textStyle) + 2 * PADDING_PX;
-      const texts = [...taken, ...[...placed, ...beside].map((each) => each.box)];
-      const room = roomOf(cost, costs, plot.box, axis);
+      const texts = [...taken, ...[...placedLabels, ...siblingLabels].map((each) => each.box)];
+      const freeArea = roomOf(cost, costs, plot.box, axis);
       const [start, end] = [xOfTime(axis, from) + 2, xOfTime(axis, Math.min(cost.to, now))];
-      const placeAt = (xs: readonly number[]) => placeOf(room, w, xs, texts, data);
+      const placeAt = (xs: readonly number[]) => placeOf(freeArea, w, xs, texts, data);
       // A label starts where its cause starts, or ends where its outage or spike ends. Among requests it may have to stand next to them.
       const box =
         placeAt([start, Math.min(start, end - w)]) ??
@@ -72,9 +72,12 @@ export function placeDisruptionLabels(
     };
     for (const cause of new Set(labels.map((label) => label.cause))) {
       const roots = labels.filter((label) => label.cause === cause);
-      const fitting = roots.reduce<Placed[]>((some, label) => [...some, ...fit(label, some)], []);
+      const fitting = roots.reduce<Placed[]>(
+        (labelsSoFar, label) => [...labelsSoFar, ...fit(label, labelsSoFar)],
+        [],
+      );
       // Show all labels of one cause or none. If several failures together cost a majority, no single one may be blamed alone.
-      if (fitting.length === roots.length) placed.push(...fitting);
+      if (fitting.length === roots.length) placedLabels.push(...fitting);
     }
     // No peak dots on the data-at-risk plot: that is another metric, and the lag's peak is not on its curve.
     if (quantity === 'rpo') continue;
@@ -90,14 +93,18 @@ export function placeDisruptionLabels(
     }
   }
   // Put a solid panel behind each label: a halo would let the commands' lines show between the words.
-  const shapes = placed.flatMap(({ words, box }) => [
+  const shapes = placedLabels.flatMap(({ words, box }) => [
     roundedPanelShape(box, 4, colours.panel),
     text(words, box.x + PADDING_PX, box.y + box.h / 2, textStyle),
   ]);
-  const links = placed.flatMap(({ cost: { id, peak }, box }) =>
+  const links = placedLabels.flatMap(({ cost: { id, peak }, box }) =>
     peak === null ? [] : { box, lag: { id, at: peak.at } },
   );
-  return { shapes: [...shapes, ...dots], boxes: placed.map(({ box }) => box), spots: [...links, ...spots] };
+  return {
+    shapes: [...shapes, ...dots],
+    boxes: placedLabels.map(({ box }) => box),
+    spots: [...links, ...spots],
+  };
 }
 
 function quantityOf({ layout }: PaintContext, { box }: Plot): PlotMetric | null {
@@ -121,7 +128,8 @@ function wordsOf(
  * above such a peak would read as that peak's cause.
  */
 function roomOf(cost: Disruption, all: readonly Disruption[], plot: Rect, axis: TimeAxis): Rect {
-  const peaksOf = (some: readonly Disruption[]) => some.map(({ peak, to }) => xOfTime(axis, peak?.at ?? to));
+  const peaksOf = (disruptions: readonly Disruption[]) =>
+    disruptions.map(({ peak, to }) => xOfTime(axis, peak?.at ?? to));
   const others = all.filter(
     (each) => !cost.causes.every((cause) => each.causes.some((other) => haveSameRoot(cause, other))),
   );
@@ -140,8 +148,8 @@ function placeOf(
 ): Rect | undefined {
   if (w > room.w - 4) return undefined;
   const isFree = (box: Rect) => {
-    const around = inflateRect(box, DOT_PX);
-    return !texts.some((other) => overlaps(other, box)) && !data.some((point) => contains(around, point));
+    const paddedBox = inflateRect(box, DOT_PX);
+    return !texts.some((other) => overlaps(other, box)) && !data.some((point) => contains(paddedBox, point));
   };
   return Array.from({ length: Math.floor((room.h - 2) / ROW_PX) }, (_, row) => room.y + 2 + row * ROW_PX)
     .flatMap((y) => xs.map((x) => rect(clamp(x, room.x + 2, room.x + room.w - w - 2), y, w, ROW_PX - 1)))

@@ -80,8 +80,8 @@ export const PrevNextSentenceButtons = memo(function PrevNextSentenceButtons() {
   const { controller } = usePage();
   // Finding the next sentence of the narration takes several seeks, so a second click waits for the first to finish.
   const going = useRef(Promise.resolve());
-  const go = (by: 1 | -1) => {
-    going.current = going.current.then(() => jumpToCaption(controller, by));
+  const go = (direction: 1 | -1) => {
+    going.current = going.current.then(() => jumpToCaption(controller, direction));
   };
   return (
     <span className="story-turn">

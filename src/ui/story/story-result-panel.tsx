@@ -50,7 +50,7 @@ export function StoryResultPanel({ scenario }: { scenario: ScenarioDoc }) {
   }, [page, scenario, hasEnded, isReady, isReported]);
   const isStep = useUi(({ screen }) => screen.kind === 'path');
   const next = isStep ? null : libraryDoc(storyAfter(scenario.id) ?? '');
-  const onward = next === null ? '' : say.result.next(translateStory(next.id, next.title));
+  const nextLabel = next === null ? '' : say.result.next(translateStory(next.id, next.title));
   const lesson = useUi(isLandingScreen) ? firstUnfinishedLesson() : undefined;
   const lead = firstSentence(announced.words);
   return (
@@ -65,8 +65,13 @@ export function StoryResultPanel({ scenario }: { scenario: ScenarioDoc }) {
         </LessonPathLink>
       ) : (
         next !== null && (
-          <button type="button" className="btn" aria-label={onward} onClick={() => page.openStory(next.id)}>
-            {isPhone ? say.result.nextShort : onward}
+          <button
+            type="button"
+            className="btn"
+            aria-label={nextLabel}
+            onClick={() => page.openStory(next.id)}
+          >
+            {isPhone ? say.result.nextShort : nextLabel}
           </button>
         )
       )}

@@ -125,18 +125,20 @@ export function ddlBarrierPictureAt(
   const filter = frame.tables?.filters.find(
     (each) => each.changefeed === (changefeed?.id ?? target?.changefeed),
   )?.rules;
-  const known = { frame, changefeed, target, catalogue, filter, events, checkpoint, ageOf };
+  const gateContext = { frame, changefeed, target, catalogue, filter, events, checkpoint, ageOf };
   const lastChange = ({ jobs }: TableHistory) => jobs.at(-1)?.ts ?? 0;
   const present = tableHistories(catalogue).filter(
     (line) => !isTableDropped(line) || lastChange(line) >= checkpoint,
   );
   const lastChanged = present.toSorted((a, b) => lastChange(b) - lastChange(a)).slice(0, LANES_MAX);
   const lines = present.filter((line) => lastChanged.includes(line));
-  const gates = lines.flatMap(({ jobs }, lane) => jobs.flatMap((job) => gateOf(job, lane, known) ?? []));
+  const gates = lines.flatMap(({ jobs }, lane) =>
+    jobs.flatMap((job) => gateOf(job, lane, gateContext) ?? []),
+  );
   const locks = frame.regions.flatMap(({ cluster, inFlight }) => (cluster === 'upstream' ? inFlight : []));
-  const usual = lines.find(({ table }) => table.id !== ACCOUNTS_TABLE.id)?.table ?? ACCOUNTS_TABLE;
+  const defaultTable = lines.find(({ table }) => table.id !== ACCOUNTS_TABLE.id)?.table ?? ACCOUNTS_TABLE;
   return {
-    lanes: lines.map((line) => laneOf(line, known)),
+    lanes: lines.map((line) => laneOf(line, gateContext)),
     gates: gates.toSorted((a, b) => b.ageMs - a.ageMs).slice(-GATES_MAX),
     checkpointMs: checkpoint === TS_ZERO ? null : ageOf(checkpoint),
     jobs: {
@@ -146,7 +148,7 @@ export function ddlBarrierPictureAt(
     target: target === undefined ? null : { process: target.process, kind: target.kind },
     partitions:
       target?.kind === 'broker'
-        ? partitionsAroundAddColumn(target.parts.length, catalogue.jobs, usual, events)
+        ? partitionsAroundAddColumn(target.parts.length, catalogue.jobs, defaultTable, events)
         : null,
     isPaused: changefeed?.state === 'stopped',
     ...(changefeed?.state === 'failed' ? { hasFailed: true } : {}),
@@ -176,15 +178,15 @@ function gateOf(
     event.kind === 'ddl.applied' && event.version === job.version && event.error === null ? [event] : [],
   ).length;
   const runningUs = changefeed?.ddl?.pending.find(({ ts }) => ts === job.ts)?.runningUs ?? null;
-  let is: DdlBarrier['is'] = runningUs === null ? 'closed' : 'running';
-  if (arrivals > 1 && isViolated(events, 'ddl-once')) is = 'twice';
-  else if (arrivals > 0) is = 'open';
-  else if (checkpoint > job.ts) is = isViolated(events, 'ddl-complete') ? 'skipped' : 'open';
-  is = inRecovery(job, events) ?? is;
-  if (is === 'open' && physicalMs(checkpoint) - physicalMs(job.ts) > OPEN_MS) return null;
+  let status: DdlBarrier['is'] = runningUs === null ? 'closed' : 'running';
+  if (arrivals > 1 && isViolated(events, 'ddl-once')) status = 'twice';
+  else if (arrivals > 0) status = 'open';
+  else if (checkpoint > job.ts) status = isViolated(events, 'ddl-complete') ? 'skipped' : 'open';
+  status = inRecovery(job, events) ?? status;
+  if (status === 'open' && physicalMs(checkpoint) - physicalMs(job.ts) > OPEN_MS) return null;
   return {
-    ...{ verb: ddlVerbOf(job.op), column: job.column ?? '', ageMs: ageOf(job.ts), is, lane },
-    runningUs: is === 'running' ? runningUs : null,
+    ...{ verb: ddlVerbOf(job.op), column: job.column ?? '', ageMs: ageOf(job.ts), is: status, lane },
+    runningUs: status === 'running' ? runningUs : null,
     barsAll: isGlobalBarrier(job.op),
   };
 }

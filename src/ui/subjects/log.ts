@@ -49,14 +49,14 @@ export function raftLogPictureAt(
 ): LogPicture {
   const { replicas, told } = replicaLogsAt(records, region, at);
   const all = [...replicas.values()];
-  const known = all.flatMap(({ entries, lost }) => [...entries.keys(), ...lost.keys()]);
-  const [oldest, newest] = [Math.min(...known), Math.max(0, ...known)];
-  const late = peers.filter((peer) => peer.region === region && peer.isApplyLate);
-  const lateness = new Map(late.map(({ store, applied }) => [store, { appliedTo: applied }]));
+  const knownIndexes = all.flatMap(({ entries, lost }) => [...entries.keys(), ...lost.keys()]);
+  const [oldest, newest] = [Math.min(...knownIndexes), Math.max(0, ...knownIndexes)];
+  const lateAppliers = peers.filter((peer) => peer.region === region && peer.isApplyLate);
+  const lateness = new Map(lateAppliers.map(({ store, applied }) => [store, { appliedTo: applied }]));
   const agents = peers.filter((peer) => peer.region === region && peer.note === 'relaying');
-  const wanted =
-    line === null ? withChanges(indexesWorthShowing(all, oldest, newest), all, late) : around(line);
-  const indexes = [...new Set(wanted)]
+  const wantedIndexes =
+    line === null ? withChanges(indexesWorthShowing(all, oldest, newest), all, lateAppliers) : around(line);
+  const indexes = [...new Set(wantedIndexes)]
     .filter((index) => index >= oldest && (line !== null || index <= newest))
     .slice(0, INDEXES_MAX);
   const rows = [...replicas]
@@ -95,15 +95,15 @@ function withChanges(
       [...entries.values()].flatMap((entry) => (regionChangeOf(entry) ? entry.index : [])),
     )
     .sort((a, b) => a - b);
-  const usual = indexes.toSpliced(2, 0, ...changes.slice(-1));
-  if (late.length === 0) return usual;
+  const defaultIndexes = indexes.toSpliced(2, 0, ...changes.slice(-1));
+  if (late.length === 0) return defaultIndexes;
   const applied = Math.min(...late.map((peer) => peer.applied));
-  return [changes.find((index) => index > applied) ?? applied + 1, applied, applied + 1, ...usual];
+  return [changes.find((index) => index > applied) ?? applied + 1, applied, applied + 1, ...defaultIndexes];
 }
 
 /** Returns the log indexes worth showing: the first at which the stores differ, with its neighbours, and then the newest ones. */
 function indexesWorthShowing(replicas: readonly ReplicaLog[], oldest: number, newest: number): number[] {
-  const last = Array.from({ length: INDEXES_MAX }, (_, back) => newest - back);
+  const last = Array.from({ length: INDEXES_MAX }, (_, offset) => newest - offset);
   for (let index = oldest; index <= newest; index++)
     if (differs(replicas, index)) return [index, index - 1, index + 1, ...last, ...around(index)];
   return last;

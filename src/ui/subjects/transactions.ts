@@ -65,17 +65,17 @@ export function drawnTxns(
 ): DrawnTxn[] {
   if (frame.transactions === null) return [];
   const { open, locks, waits } = frame.transactions;
-  const leads = ({ region, store }: LockRow) => regionsById(frame.regions).get(region)?.leader === store;
-  const holders = holdersOf(frame, locks.filter(leads));
-  const known = [...open, ...timelines];
-  const chosen = known
+  const isOnLeader = ({ region, store }: LockRow) => regionsById(frame.regions).get(region)?.leader === store;
+  const holders = holdersOf(frame, locks.filter(isOnLeader));
+  const knownTxns = [...open, ...timelines];
+  const chosenStartTss = knownTxns
     .filter((txn) => txn.name !== null || txnHasId(txn, followed))
     .map(({ startTs }) => startTs);
   const isOld = (ts: Ts) => pdNowMs(frame, frame.at) - tsMs(ts) >= NOTICED_MS;
-  const isNoticed = (ts: Ts) => showsAll || chosen.includes(ts) || isOld(ts);
+  const isNoticed = (ts: Ts) => showsAll || chosenStartTss.includes(ts) || isOld(ts);
   // Oldest first: the oldest lock is the first to hold the resolved ts back.
   const owners = locks
-    .filter(leads)
+    .filter(isOnLeader)
     .map(({ startTs }) => startTs)
     .sort((a, b) => a - b);
   const blocking = [
@@ -83,21 +83,24 @@ export function drawnTxns(
     ...owners.filter(isOld),
     ...waits.flatMap(({ startTs, holderTs }) => (isNoticed(holderTs) ? [holderTs, startTs] : [])),
     ...owners.slice(0, Number(showsAll)),
-  ].filter((ts) => !chosen.includes(ts));
+  ].filter((ts) => !chosenStartTss.includes(ts));
   let unnamed = 0;
-  return [...new Set([...chosen, ...[...new Set(blocking)].slice(0, BLOCKING_MAX)])].flatMap((startTs) => {
-    const its = (each: { readonly startTs: Ts }) => each.startTs === startTs;
-    const [txn, timeline, own] = [open.find(its), timelines.find(its), locks.filter(its)];
-    if (txn === undefined && own.length === 0) return [];
-    const name = (txn ?? timeline)?.name ?? null;
-    return {
-      ...{ name, startTs, open: txn, timeline, locks: own, leaderLocks: own.filter(leads) },
-      colour: colourOfTxn(name, names, name === null ? unnamed++ : 0),
-      wait:
-        closingWaitOf(timeline, own) ?? waits.filter(its).map((wait) => ({ ...wait, isDeadlock: false }))[0],
-      holds: holders.filter(its).map(({ region }) => region),
-    };
-  });
+  return [...new Set([...chosenStartTss, ...[...new Set(blocking)].slice(0, BLOCKING_MAX)])].flatMap(
+    (startTs) => {
+      const its = (each: { readonly startTs: Ts }) => each.startTs === startTs;
+      const [txn, timeline, txnLocks] = [open.find(its), timelines.find(its), locks.filter(its)];
+      if (txn === undefined && txnLocks.length === 0) return [];
+      const name = (txn ?? timeline)?.name ?? null;
+      return {
+        ...{ name, startTs, open: txn, timeline, locks: txnLocks, leaderLocks: txnLocks.filter(isOnLeader) },
+        colour: colourOfTxn(name, names, name === null ? unnamed++ : 0),
+        wait:
+          closingWaitOf(timeline, txnLocks) ??
+          waits.filter(its).map((wait) => ({ ...wait, isDeadlock: false }))[0],
+        holds: holders.filter(its).map(({ region }) => region),
+      };
+    },
+  );
 }
 
 function holdersOf({ regions }: Frame, locks: readonly LockRow[]): LockRow[] {

@@ -70,10 +70,10 @@ export function paintLineToRootCause(
 function clearOf(taken: readonly Rect[], box: Rect, tide: Rect): Rect {
   const isOutside = (y: number) => y < Math.min(box.y, tide.y) || y + box.h > tide.y + tide.h;
   const costOf = (y: number) => Math.abs(y - box.y) + (isOutside(y) ? tide.h : 0);
-  const beside = taken
+  const candidateYs = taken
     .flatMap(({ y, h }) => [y + h + 5, y - box.h - 1])
     .sort((a, b) => costOf(a) - costOf(b));
-  const places = [box, ...beside.map((y) => ({ ...box, y }))];
+  const places = [box, ...candidateYs.map((y) => ({ ...box, y }))];
   return places.find((place) => !taken.some((label) => overlaps(place, label))) ?? box;
 }
 
@@ -128,8 +128,8 @@ function paintLockLeg(
   );
   drawDot(context, { x: to, y: bottom }, 3.5, colour);
   // Keep the label between the line's two ends: notes about faults are drawn in the same strip, at its left end and below the lock.
-  const between = { x: Math.min(from, to) + 8, w: Math.abs(to - from) - 16 };
-  const tag = tagOf(context, [say.causes.line.storeLock], { x: (from + to) / 2, y }, between);
+  const gapSpan = { x: Math.min(from, to) + 8, w: Math.abs(to - from) - 16 };
+  const tag = tagOf(context, [say.causes.line.storeLock], { x: (from + to) / 2, y }, gapSpan);
   if (tag !== null && y - bottom >= 11) paintTag(context, tag);
 }
 

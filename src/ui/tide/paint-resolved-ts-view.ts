@@ -62,8 +62,9 @@ export function paintResolvedTsView(
 ): number | null {
   const { colours, state, now, changefeed, layout } = context;
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
-  const own = checkpointOf(lagCurveOf(state.journal?.lags, changefeed));
-  const checkpoint = own === null ? null : { ts: own.ts, y: yOf(lagAt(own, now)) };
+  const feedCheckpoint = checkpointOf(lagCurveOf(state.journal?.lags, changefeed));
+  const checkpoint =
+    feedCheckpoint === null ? null : { ts: feedCheckpoint.ts, y: yOf(lagAt(feedCheckpoint, now)) };
   const checkpointY = checkpoint?.y ?? null;
   const regions = regionsById(context.frame.regions);
   const stuck = columns.filter(
@@ -83,9 +84,9 @@ export function paintResolvedTsView(
   paintCheckpoints(context, box, yOf, checkpointY);
   // Skip the age label of a resolved ts that a drawn transaction holds back: the labels of that transaction's locks already say for how
   // long.
-  const held = context.txns?.drawn.flatMap(({ holds }) => holds) ?? [];
+  const heldRegionIds = context.txns?.drawn.flatMap(({ holds }) => holds) ?? [];
   const labels = stuck
-    .filter(({ column }) => !column.regions.some((id) => held.includes(id)))
+    .filter(({ column }) => !column.regions.some((id) => heldRegionIds.includes(id)))
     .flatMap((column) => nameStuck(context, box, column, yOf(column.ageUs)) ?? []);
   const first = columns.find(({ ts }) => ts !== TS_ZERO);
   paintNames(context, box, first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) }, checkpoint);
@@ -124,22 +125,23 @@ function paintLines(
   const hasLocks = context.txns?.drawn.some(({ holds }) => holds.length > 0) === true;
   if (cause === null || (cause.says[0] === 'cause.txn-commits' && hasLocks)) return;
   const isHeld = (id: RegionId) => {
-    const own = regionsById(frame.regions).get(id)?.cause;
-    return own !== undefined && haveSameRoot(own, cause);
+    const regionCause = regionsById(frame.regions).get(id)?.cause;
+    return regionCause !== undefined && haveSameRoot(regionCause, cause);
   };
-  const starts = stuck
+  const startPoints = stuck
     .filter(({ column }) => column.regions.some(isHeld))
     .sort((a, b) => a.ts - b.ts)
     .slice(0, CAUSE_LINES_MAX)
     .map(({ column, ageUs }) => ({ column, y: yOf(ageUs) }));
   const column = columnOfCause(cause, context);
-  if (starts.length === 0 && column !== undefined) starts.push({ column, y: checkpointY ?? box.y + box.h });
+  if (startPoints.length === 0 && column !== undefined)
+    startPoints.push({ column, y: checkpointY ?? box.y + box.h });
   // Omit the label of the line to the root cause if locks are drawn, since their labels take its place. The bar of the changefeed's target
   // names the same cause.
   // A fault of the target is named by its own note, except on a phone, where that is only an icon.
   const isNamed = !hasLocks && (context.layout.isCompact || !waitsForTargetFault(frame, changefeed));
   const hold = lineToRootCause(frame, cause);
-  paintLineToRootCause(context, box, starts, isNamed ? hold : { ...hold, names: [] }, labels);
+  paintLineToRootCause(context, box, startPoints, isNamed ? hold : { ...hold, names: [] }, labels);
 }
 
 /**
@@ -290,11 +292,11 @@ function paintHolders(
       dashes: [1.5, 3],
     });
   ctx.fillStyle = colours.ink;
-  for (const held of region.inFlight)
-    if (isNonSentinelTs(held.ts))
+  for (const write of region.inFlight)
+    if (isNonSentinelTs(write.ts))
       ctx.fillRect(
-        clamp(xOfWrite(held, axis), left, right) - 2.5,
-        yOf(timestampAgeUs(held.ts, context)) - 2.5,
+        clamp(xOfWrite(write, axis), left, right) - 2.5,
+        yOf(timestampAgeUs(write.ts, context)) - 2.5,
         5,
         5,
       );

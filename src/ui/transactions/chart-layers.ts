@@ -18,7 +18,7 @@ import { penTextWidth } from '../base/pen.ts';
 export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: readonly Plot[]): Plot[] {
   const { txns, colours, now, layout } = context;
   if (txns === undefined) return [...plots];
-  const holds = txns.timelines.flatMap((timeline) => {
+  const holdPeriods = txns.timelines.flatMap((timeline) => {
     const [from, to] = [timeline.hold?.from ?? now, Math.min(now, timeline.hold?.to ?? now)];
     const colour = txnColour(colourOfTxn(timeline.name, txns.names), colours);
     return to - from >= LONG_RESOLVED_TS_HOLD_US && to > axis.window.from
@@ -27,20 +27,20 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
   });
   // Skip a period in which an unnamed transaction held back the resolved ts if it overlaps an earlier period. A dead client leaves several
   // at once, and their shading would add up.
-  const apart = holds.filter(
-    ({ life, from }, i) => life.name !== null || holds.slice(0, i).every(({ to }) => to <= from),
+  const separateHolds = holdPeriods.filter(
+    ({ life, from }, i) => life.name !== null || holdPeriods.slice(0, i).every(({ to }) => to <= from),
   );
-  const bands = apart.map(({ from, to, colour }): PlotLayer => ({
+  const bands = separateHolds.map(({ from, to, colour }): PlotLayer => ({
     is: 'band',
     from,
     to,
     colour,
     opacity: 0.11,
   }));
-  const ofNamed = bands.filter((_, i) => apart[i]?.life.name !== null);
+  const ofNamed = bands.filter((_, i) => separateHolds[i]?.life.name !== null);
   // Label the last period in which a transaction held back the resolved ts. The label goes at the bottom of the latency plot or, for an
   // unnamed transaction, at the top of the lag plot.
-  const last = apart.at(-1);
+  const last = separateHolds.at(-1);
   const noteIn = (box: Rect, words: string, y: number) => {
     const x = xOfTime(axis, last?.to ?? 0) - 4;
     const textStyle = {
@@ -58,11 +58,12 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
   return plots.map((plot) => {
     const { box, layers, notes = [] } = plot;
     if (box === layout.latency) {
-      const own = typeof name === 'string' ? noteIn(box, say.txn.tide.holds(name), box.y + box.h - 12) : [];
+      const holderNote =
+        typeof name === 'string' ? noteIn(box, say.txn.tide.holds(name), box.y + box.h - 12) : [];
       return {
         ...plot,
         layers: [...ofNamed, ...layers, ...followedDot(context, axis)],
-        notes: [...notes, ...own],
+        notes: [...notes, ...holderNote],
       };
     }
     if (box !== layout.lag) return plot;
@@ -80,10 +81,10 @@ function followedDot(context: PaintContext, axis: TimeAxis): PlotLayer[] {
   const colour = txnColour(colourOfTxn(timeline.name, txns.names), colours);
   const dot: PlotLayer = { is: 'dots', samples: [sample], radius: 5, colour, outline: colours.panel };
   const textStyle = { colour, weight: 600, align: 'right', halo: colours.panel } as const;
-  const room = xOfTime(axis, sample.at) - axis.box.x - 10;
+  const availableW = xOfTime(axis, sample.at) - axis.box.x - 10;
   const full = say.txn.state.of(titleOfTxn(timeline), briefDuration(busyUs));
   const words =
-    [full, briefDuration(busyUs)].find((each) => penTextWidth(context, each, textStyle) < room) ?? '';
+    [full, briefDuration(busyUs)].find((each) => penTextWidth(context, each, textStyle) < availableW) ?? '';
   return layout.isCompact
     ? [dot]
     : [dot, { is: 'label', sample, offset: { x: -6, y: 20 }, words, ...textStyle }];

@@ -56,9 +56,9 @@ export function layoutLocks(
       const isPrimary = covers(row, row.primary);
       const bar = row.count > 1 ? ([xOf(row.firstKey, 8), xOf(row.lastKey, 8)] as const) : null;
       const x = bar === null || isPrimary ? xOf(bar === null ? row.firstKey : row.primary) : null;
-      const ends = [...(bar ?? []), ...(x === null ? [] : [x - radius, x + radius])];
+      const edgeXs = [...(bar ?? []), ...(x === null ? [] : [x - radius, x + radius])];
       const isOnLeader = regionsById(frame.regions).get(row.region)?.leader === row.store;
-      const extent = [Math.min(...ends), Math.max(...ends)] as const;
+      const extent = [Math.min(...edgeXs), Math.max(...edgeXs)] as const;
       return [
         {
           txn,
@@ -106,9 +106,9 @@ function covers({ firstKey, lastKey }: LockMark['row'], key: string): boolean {
 
 /** Returns up to `LOST_MAX` locks that an open transaction believes it holds, but that a store has lost. */
 function lostRowsOf({ timeline, open, locks, startTs }: DrawnTxn, frame: Frame): LockMark['row'][] {
-  const lost =
+  const lostLocks =
     open === undefined ? [] : (timeline?.lost ?? []).filter(({ at }) => at <= frame.at).slice(0, LOST_MAX);
-  return lost.flatMap(({ key, store }) => {
+  return lostLocks.flatMap(({ key, store }) => {
     const region =
       upstreamRegions(frame.regions).findLast(({ startKey }) => startKey <= encodeRawKey(key))?.id ?? 0;
     const row = {

@@ -40,10 +40,10 @@ export function paintLocksOnResolvedTsView(
   depthUs: number,
   checkpointY: number | null,
 ): void {
-  const drawn = context.txns?.drawn ?? [];
+  const drawnTxns = context.txns?.drawn ?? [];
   const yOf = (us: number) => box.y + clamp(us / depthUs, 0, 1) * box.h;
   const tide: Tide = { box, columns, yOf, checkpointY, radius: Math.max(8, 11 * context.unit), taken: [] };
-  const lying = drawn.map((txn) => ({ txn, locks: lyingOf(context, txn, tide) }));
+  const lying = drawnTxns.map((txn) => ({ txn, locks: lyingOf(context, txn, tide) }));
   for (const { txn, locks } of lying) paintLocks(context, txn, locks, tide);
   for (const { txn, locks } of lying)
     for (const lock of locks) if (txn.holds.includes(lock.row.region)) nameHold(context, txn, lock, tide);
@@ -135,8 +135,10 @@ function nameHold(
   { row, column: tsColumn, x, y }: Lying,
   tide: Tide,
 ): void {
-  const own = txn.leaderLocks.filter(({ region, kind }) => region === row.region && kind === 'prewritten');
-  if (own[0] !== row) return;
+  const prewrittenLocks = txn.leaderLocks.filter(
+    ({ region, kind }) => region === row.region && kind === 'prewritten',
+  );
+  if (prewrittenLocks[0] !== row) return;
   const { colours, now, unit, layout } = context;
   const words = say.txn.tide;
   const colour = txnColour(txn.colour, colours);
@@ -144,26 +146,26 @@ function nameHold(
   const { column } = tsColumn;
   const middle = column.x + column.w / 2;
   const lineH = Math.max(15, 22 * unit);
-  const room = y - tide.radius - tide.box.y;
-  const top = tide.box.y + Math.max(0, room / 2 - lineH) + lineH / 2;
-  const within = (baseline: number) => (w: number) =>
+  const availableH = y - tide.radius - tide.box.y;
+  const top = tide.box.y + Math.max(0, availableH / 2 - lineH) + lineH / 2;
+  const spotsInColumn = (baseline: number) => (w: number) =>
     w < Math.max(column.w, 150) ? [{ x: middle, y: baseline }] : [];
-  const held = words.heldFor(
+  const heldForText = words.heldFor(
     txn.timeline?.hold === undefined || txn.timeline.hold === null
       ? tsColumn.ageUs
       : now - txn.timeline.hold.from,
   );
   const small = { colour: colours.ink, size: 13.5, halo: colours.paper };
-  if (room >= 2 * lineH - 6) {
+  if (availableH >= 2 * lineH - 6) {
     const large = { colour, size: layout.isCompact ? 13 : 21, weight: 700, halo: colours.paper };
-    writeFree(context, tide, [held], large, within(top));
+    writeFree(context, tide, [heldForText], large, spotsInColumn(top));
     if (
       writeFree(
         context,
         tide,
-        [words.by(countPrewritten(own), owner), words.byShort(owner)],
+        [words.by(countPrewritten(prewrittenLocks), owner), words.byShort(owner)],
         small,
-        within(top + lineH + 1),
+        spotsInColumn(top + lineH + 1),
       )
     )
       return;
@@ -171,7 +173,7 @@ function nameHold(
   writeFree(
     context,
     tide,
-    [`${held} ${words.byShort(owner)}`, owner],
+    [`${heldForText} ${words.byShort(owner)}`, owner],
     { ...small, colour, weight: 600 },
     (w) => besides({ x, y: y - 7 }, w, tide),
   );

@@ -27,16 +27,16 @@ export function txnRenderStateOf(
   // begun.
   const timelines = state.txnLives.filter(({ from }) => from <= state.cursor);
   const followed = followedTxnOf(state);
-  const drawn = drawnTxns(frame, {
+  const txnsToDraw = drawnTxns(frame, {
     timelines,
     followed,
     names,
     showsAll: layout.hasLocks && layout.txnStrip === null,
   });
-  const taken = new Map<string, (readonly [number, number])[]>();
-  for (const { row, extent } of layoutLocks(drawn, frame, layout, axis)) {
+  const occupiedExtents = new Map<string, (readonly [number, number])[]>();
+  for (const { row, extent } of layoutLocks(txnsToDraw, frame, layout, axis)) {
     const ref = refTo.peer(row.region, row.store);
-    taken.set(ref, [...(taken.get(ref) ?? []), extent]);
+    occupiedExtents.set(ref, [...(occupiedExtents.get(ref) ?? []), extent]);
   }
   const timeline = timelines.find((each) => txnHasId(each, followed));
   const changes =
@@ -48,11 +48,16 @@ export function txnRenderStateOf(
     .map(({ key, reached }) => ({ x: axis.xOfRow(key), isCommitted: reached === 'commit' }))
     .sort((a, b) => a.x - b.x);
   const atTarget = timeline === undefined || changes.length === 0 ? null : targetWords(timeline);
-  return { drawn, timelines, followed, names, taken, carried, atTarget };
+  return { drawn: txnsToDraw, timelines, followed, names, taken: occupiedExtents, carried, atTarget };
 }
 
 function targetWords(timeline: TxnTimeline): string {
-  const lacking = timeline.changes.filter(({ reached }) => reached !== 'target');
-  const rows = (lacking.length === 0 ? timeline.changes : lacking).map(({ key }) => rowName(key));
-  return say.txn.way[lacking.length === 0 ? 'arrived' : 'lacks'](say.txn.quoted(titleOfTxn(timeline)), rows);
+  const pendingChanges = timeline.changes.filter(({ reached }) => reached !== 'target');
+  const rows = (pendingChanges.length === 0 ? timeline.changes : pendingChanges).map(({ key }) =>
+    rowName(key),
+  );
+  return say.txn.way[pendingChanges.length === 0 ? 'arrived' : 'lacks'](
+    say.txn.quoted(titleOfTxn(timeline)),
+    rows,
+  );
 }

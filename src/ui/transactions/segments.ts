@@ -49,7 +49,7 @@ export function txnStepsClientWaitsFor(timeline: TxnTimeline, open: OpenTxn | un
   const { steps, end, waits } = timeline;
   const done = steps.map((step) => ofStep(step, timeline));
   const extra = done.length - STEPS_MAX;
-  const shown =
+  const shownSegments =
     extra <= 0
       ? done
       : [
@@ -63,23 +63,27 @@ export function txnStepsClientWaitsFor(timeline: TxnTimeline, open: OpenTxn | un
   const from = steps.at(-1)?.to ?? timeline.from;
   if (end !== null)
     return end.is === 'unknown' || end.is === 'abandoned'
-      ? [...shown, segment('abandoned', from, null)]
-      : shown;
+      ? [...shownSegments, segment('abandoned', from, null)]
+      : shownSegments;
   const phase = STEP_OF_PHASE[open?.phase ?? 'start-ts'];
   const running = waits.at(-1)?.to === null && phase === 'lock' ? 'wait' : phase;
   const isLast = ['prewrite', 'commit-primary', 'rollback'].includes(running);
-  return [...shown, segment(running, from, null), ...(isLast ? [] : [segment('prewrite', null, null)])];
+  return [
+    ...shownSegments,
+    segment(running, from, null),
+    ...(isLast ? [] : [segment('prewrite', null, null)]),
+  ];
 }
 
 function ofStep({ is, from, to, locked }: TxnStep, { end }: TxnTimeline): TxnSegment {
   const words = say.txn.strip;
   const isOnePhase = is === 'prewrite' && end?.is === 'committed' && end.protocol === 'onePc';
-  const plain = segment(isOnePhase ? 'one-phase' : is, from, to);
-  if (locked === undefined) return plain;
+  const baseSegment = segment(isOnePhase ? 'one-phase' : is, from, to);
+  if (locked === undefined) return baseSegment;
   const rows = locked.count === 1 ? accountNumber(locked.key) : say.txn.rows(locked.count);
   return is === 'wait'
-    ? { ...plain, name: words.waitFor(rows) }
-    : { ...plain, name: words.lock(rows), where: words.kept[locked.kept] };
+    ? { ...baseSegment, name: words.waitFor(rows) }
+    : { ...baseSegment, name: words.lock(rows), where: words.kept[locked.kept] };
 }
 
 /**
@@ -93,7 +97,7 @@ export function segmentsAfterCommit(
   if (end !== null && (end.is === 'aborted' || end.is === 'abandoned' || rows === 0)) return [];
   const done = copies.flatMap(({ doneAt }) => doneAt ?? []);
   const isOnePhase = end?.is === 'committed' && hold === null;
-  const ends: readonly (readonly [Kind, SimTime | null])[] = [
+  const segmentEnds: readonly (readonly [Kind, SimTime | null])[] = [
     ...(isOnePhase ? [] : [['commit', hold?.to ?? null] as const]),
     ...(changefeeds === 0
       ? []
@@ -103,9 +107,9 @@ export function segmentsAfterCommit(
         ]),
   ];
   let from = end?.is === 'committed' ? end.at : null;
-  return ends.map(([is, at]) => {
-    const own = segment(is, from, from === null || at === null ? null : Math.max(from, at));
-    from = own.to;
-    return own;
+  return segmentEnds.map(([is, at]) => {
+    const nextSegment = segment(is, from, from === null || at === null ? null : Math.max(from, at));
+    from = nextSegment.to;
+    return nextSegment;
   });
 }

@@ -125,7 +125,7 @@ export function DownstreamTxnTiles({
   return sqlTargetsShownForTxn(frame, rows).map(({ changefeed, process }) => {
     const pieces: TxnReplication['pieces'] =
       copies.find((copy) => copy.changefeed === changefeed)?.pieces ?? [];
-    const seen = Math.min(
+    const seenRows = Math.min(
       rows,
       pieces.reduce((sum, piece) => sum + piece.rows, 0),
     );
@@ -134,7 +134,7 @@ export function DownstreamTxnTiles({
         key={changefeed}
         className="txn-pieces"
         data-pieces={pieces.length}
-        data-partial={(seen > 0 && seen < rows) || undefined}
+        data-partial={(seenRows > 0 && seenRows < rows) || undefined}
       >
         <b>{process}</b>
         <span aria-hidden="true">
@@ -142,7 +142,9 @@ export function DownstreamTxnTiles({
             <i key={`${i} ${piece.at}`} style={{ width: `${(100 * piece.rows) / rows}%` }} />
           ))}
         </span>
-        <small>{seen < rows ? say.txn.strip.seen(seen, rows) : say.txn.strip.pieces(pieces.length)}</small>
+        <small>
+          {seenRows < rows ? say.txn.strip.seen(seenRows, rows) : say.txn.strip.pieces(pieces.length)}
+        </small>
       </div>
     );
   });

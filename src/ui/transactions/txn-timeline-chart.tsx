@@ -44,10 +44,10 @@ export function TxnTimelineChart({
   const rank = (timeline: TxnTimeline) =>
     Number(txnHasId(timeline, txns.followed)) * 2 + Number(timeline.end === null);
   const kept = named.toSorted((a, b) => rank(a) - rank(b)).slice(-ROWS_MAX);
-  const lives = named.filter((timeline) => kept.includes(timeline));
-  if (lives.length === 0) return <p className="txn-note">{say.txn.strip.none}</p>;
-  const from = Math.min(...lives.map((timeline) => timeline.from));
-  const until = Math.max(...lives.map((timeline) => lastMomentOf(timeline, now)));
+  const shownTimelines = named.filter((timeline) => kept.includes(timeline));
+  if (shownTimelines.length === 0) return <p className="txn-note">{say.txn.strip.none}</p>;
+  const from = Math.min(...shownTimelines.map((timeline) => timeline.from));
+  const until = Math.max(...shownTimelines.map((timeline) => lastMomentOf(timeline, now)));
   const [left, aheadW] = [
     layout.header.x - box.x + 8,
     layout.isCompact ? 22 : Math.max(112, 136 * layout.unit),
@@ -61,7 +61,7 @@ export function TxnTimelineChart({
     { length: Math.max(0, Math.floor(until / stepUs) - first + 1) },
     (_, i) => (first + i) * stepUs,
   );
-  const rowH = Math.min(62, (box.h - AXIS_PX - 6) / lives.length);
+  const rowH = Math.min(62, (box.h - AXIS_PX - 6) / shownTimelines.length);
   const tickAt = (at: SimTime) => rectStyle(rect(xOf(at), 8, 0, box.h - AXIS_PX - 8));
   return (
     <>
@@ -70,7 +70,7 @@ export function TxnTimelineChart({
           {(until < now || xOf(now) - xOf(at) > 38) && <small>{seconds(at)}</small>}
         </span>
       ))}
-      {lives.map((timeline, i) => (
+      {shownTimelines.map((timeline, i) => (
         <Row
           key={timeline.name}
           {...props}
@@ -162,13 +162,13 @@ function endWords({ end }: TxnTimeline): string[] {
  * label.
  */
 function clearUntil({ is, from, to }: Phase, { waits, lost }: TxnTimeline): SimTime {
-  const covers = [
+  const overlays = [
     ...waits
       .map((wait) => ({ at: Math.max(from, wait.from), until: wait.to ?? to }))
       .filter(({ until }) => until > from),
     ...lost,
   ];
-  return is === 'locks' ? Math.min(to, ...covers.map(({ at }) => at)) : to;
+  return is === 'locks' ? Math.min(to, ...overlays.map(({ at }) => at)) : to;
 }
 
 function Row({

@@ -47,11 +47,11 @@ function reasonOf(write: WriteLatencyWaterfall, names: Names): string | null {
       describeCause(obstacle.says, names),
     );
   if (error !== null) return describeCause(error, names);
-  const lost = longest(
+  const longestFailure = longest(
     rows.flatMap((row) => (row.error === null ? [] : { error: row.error, us: totalDurationOf(row.bars) })),
   );
-  if (lost !== undefined && lost.us >= RELEVANT_SHARE * us)
-    return words.lost(formatDuration(lost.us), tell(lost.error));
+  if (longestFailure !== undefined && longestFailure.us >= RELEVANT_SHARE * us)
+    return words.lost(formatDuration(longestFailure.us), tell(longestFailure.error));
   const wait = longest(waitTotalsOf(write));
   return wait === undefined ? null : words.spent(formatDuration(wait.us), words.waits[wait.is].spent);
 }

@@ -72,12 +72,12 @@ function withSubscriber(
   const feeds = recordsOfKind(records, 'cdc.subscribed').filter(
     ({ event }) => event.region === bar.event.region,
   );
-  const own = feeds.findLast(
+  const subscribeEvent = feeds.findLast(
     ({ at, by, event }) => at <= bar.from && by === bar.lane && event.requestId === bar.event.requestId,
   )?.event;
-  if (own === undefined) return bar;
-  const hasOthers = feeds.some(({ event }) => event.changefeed !== own.changefeed);
-  return { ...bar, subscriber: hasOthers ? own.changefeed : own.capture };
+  if (subscribeEvent === undefined) return bar;
+  const hasOthers = feeds.some(({ event }) => event.changefeed !== subscribeEvent.changefeed);
+  return { ...bar, subscriber: hasOthers ? subscribeEvent.changefeed : subscribeEvent.capture };
 }
 
 /**
@@ -88,21 +88,21 @@ function lostLock(
   lock: RaceDiagramBarWithTrace<'lock'>,
   records: readonly TraceRecord[],
 ): RaceDiagramBarWithTrace[] {
-  const { event, last: lost } = lock;
-  if (lost === null || event.kind !== 'txn.locked' || !losesLock(lost, lock)) return [];
+  const { event, last: lastRecord } = lock;
+  if (lastRecord === null || event.kind !== 'txn.locked' || !losesLock(lastRecord, lock)) return [];
   const isEnd = (record: TraceRecord) =>
     releasesLock(record, event) ||
     (isEventOfKind(record.event, 'txn.committed', 'txn.aborted', 'txn.unknown') &&
       record.event.startTs === event.startTs);
-  const last = records.find((record) => record.n > lost.n && isEnd(record)) ?? null;
+  const last = records.find((record) => record.n > lastRecord.n && isEnd(record)) ?? null;
   return [
     {
       state: 'lost-lock',
       event,
       lane: lock.lane,
-      from: lost.at,
+      from: lastRecord.at,
       to: last?.at ?? null,
-      item: lost.item,
+      item: lastRecord.item,
       last,
     },
   ];
@@ -121,8 +121,9 @@ function leaseBars(
   for (const { at, by: lane, item, region, until } of changes) {
     if (at > end || !holders.includes(lane) || !scope.regions.has(region)) continue;
     const i = bars.findLastIndex((bar) => bar.lane === lane && bar.event.region === region);
-    const known = bars[i];
-    if (known !== undefined && known.to > at) bars[i] = { ...known, to: Math.max(at, until) };
+    const existingBar = bars[i];
+    if (existingBar !== undefined && existingBar.to > at)
+      bars[i] = { ...existingBar, to: Math.max(at, until) };
     else if (until > at)
       bars.push({
         state: 'lease',
@@ -147,12 +148,12 @@ function leaseBars(
 
 function holdersIn({ cards, origin: { says }, past }: RaceDiagramScope): string[] {
   if (says[0].startsWith('lease-disjoint')) return [`store-${String(says[2])}`];
-  const alone = past.filter(({ event }) => event.kind === 'raft.lease-read');
+  const leaseReads = past.filter(({ event }) => event.kind === 'raft.lease-read');
   return cards.flatMap(({ events, messages }) => {
     const answer = events.some((event) => event.kind === 'client.acked' && event.op === 'get')
       ? messages.at(-1)
       : undefined;
-    const isAlone = alone.some(
+    const isAlone = leaseReads.some(
       ({ by, at }) => by === answer?.from && at <= answer.sentAt && answer.sentAt - at < 1_000,
     );
     return answer !== undefined && isAlone ? answer.from : [];

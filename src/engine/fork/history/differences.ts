@@ -54,24 +54,26 @@ export function differencesWithRuleOn(
     const isRival = bar.state === 'leads' || bar.state === 'replicates';
     if (!WATCHED.includes(bar.state) || (bar.to ?? end) < step.at) return [];
     if (isRival && !overlaps.some((overlap) => overlap.bars.includes(i))) return [];
-    const twin = others.find(
+    const matchingBar = others.find(
       (each) =>
         each.state === bar.state &&
         each.lane === bar.lane &&
         (bar.from < step.at ? each.from === bar.from : each.from >= step.at),
     );
     if (bar.from >= step.at)
-      return bar.state !== 'not-copied' && (twin?.from ?? Infinity) > end ? [{ is: 'no-bar', bar: i }] : [];
+      return bar.state !== 'not-copied' && (matchingBar?.from ?? Infinity) > end
+        ? [{ is: 'no-bar', bar: i }]
+        : [];
     const limit = bar.to ?? (bar.state === 'not-copied' || bar.lane === step.by ? Infinity : end);
-    const at = twin?.to ?? Infinity;
+    const at = matchingBar?.to ?? Infinity;
     return at >= step.at && at < limit ? [{ is: 'end', bar: i, at }] : [];
   });
-  const own = instead.flatMap(({ process: lane, at, events }) =>
+  const eventDifferences = instead.flatMap(({ process: lane, at, events }) =>
     events.map((event): DifferenceWithRuleOn => ({ is: 'event', lane, at, event })),
   );
   const outcome = outcomeOf(scope, later, step.at).filter(
     (each) =>
-      !own.some(
+      !eventDifferences.some(
         (known) =>
           known.is === 'event' &&
           known.event.kind === (each.is === 'event' ? each.event : harmedIn(scope)?.event)?.kind,
@@ -83,7 +85,10 @@ export function differencesWithRuleOn(
     ofBars.some(
       (other) => other.is === 'no-bar' && bars[other.bar]?.event === scope.cards[each.card]?.events[0],
     );
-  return [...own, ...ofBars, ...outcome.filter((each) => !isReported(each))].slice(0, DIFFERENCES_MAX);
+  return [...eventDifferences, ...ofBars, ...outcome.filter((each) => !isReported(each))].slice(
+    0,
+    DIFFERENCES_MAX,
+  );
 }
 
 /**

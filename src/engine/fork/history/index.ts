@@ -74,11 +74,15 @@ export function buildRaceDiagram(
       ...arriving.flatMap(({ from, to }) => [from, to]),
     ]),
   ];
-  const shown = all.filter(({ lane }) => lanes.includes(lane));
-  const overlaps = overlapsOf(shown, scope);
-  if (lanes.length > LANES_MAX || shown.length > BARS_MAX || !isRace(shown, arriving, overlaps, scope))
+  const shownBars = all.filter(({ lane }) => lanes.includes(lane));
+  const overlaps = overlapsOf(shownBars, scope);
+  if (
+    lanes.length > LANES_MAX ||
+    shownBars.length > BARS_MAX ||
+    !isRace(shownBars, arriving, overlaps, scope)
+  )
     return null;
-  const bars = shown.map(({ item: _item, last: _last, ...bar }): RaceDiagramBar => bar);
+  const bars = shownBars.map(({ item: _item, last: _last, ...bar }): RaceDiagramBar => bar);
   return {
     lanes,
     bars,
@@ -92,14 +96,14 @@ export function buildRaceDiagram(
 function touchesCard(bar: RaceDiagramBarWithTrace, scope: RaceDiagramScope): boolean {
   const { cards, origin } = scope;
   const to = bar.to ?? origin.at;
-  const holds = ({ at }: { readonly at: SimTime }) =>
+  const isWithinBar = ({ at }: { readonly at: SimTime }) =>
     bar.from <= at && at <= to && to - bar.from > INSTANT_US;
   const step = cards.find(({ isStep }) => isStep);
-  if (bar.state === 'uncommitted') return step !== undefined && holds(step) && bar.from < step.at;
+  if (bar.state === 'uncommitted') return step !== undefined && isWithinBar(step) && bar.from < step.at;
   // The lease that a newly elected leader takes is routine, so it is not drawn.
   if (bar.state === 'lease')
     return (
-      cards.some(holds) &&
+      cards.some(isWithinBar) &&
       !cards.some(
         ({ process, at, events: [event] }) =>
           process === bar.lane && at > (step?.at ?? to) && event?.kind === 'raft.role-changed',
@@ -110,7 +114,7 @@ function touchesCard(bar: RaceDiagramBarWithTrace, scope: RaceDiagramScope): boo
   const isOwn =
     scope.isOnCard(bar.event) ||
     (bar.last !== null && scope.isOnCard(bar.last.event) && to - bar.from > 1_000);
-  return isOwn || cards.some(holds);
+  return isOwn || cards.some(isWithinBar);
 }
 
 function overlapsOf(

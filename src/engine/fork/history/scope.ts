@@ -24,14 +24,14 @@ export class RaceDiagramScope {
   ) {
     const events = cards.flatMap((card) => card.events);
     const keys = events.flatMap((event) => ('key' in event ? event.key : []));
-    const named: readonly unknown[] = origin.says.flat();
+    const statementArgs: readonly unknown[] = origin.says.flat();
     const regions = events.flatMap((event) => [
       ...('region' in event ? [event.region] : []),
       ...(event.kind === 'region.merge-committed' ? [event.source] : []),
     ]);
     this.events = events;
     this.violationId = origin.says[0];
-    this.key = keys.find((key) => named.includes(key)) ?? keys[0] ?? '';
+    this.key = keys.find((key) => statementArgs.includes(key)) ?? keys[0] ?? '';
     const written = recordsOfKind(past, 'raw.proposed').findLast(
       ({ event }) => event.key === this.key && event.cluster === 'upstream',
     );

@@ -178,9 +178,14 @@ export const STATE_BAR_SPECS: { readonly [State in TracedRaceStateId]: StateBarS
     when: () => true,
     begins: onCard('fault.began'),
     lane(event, { cards, lanes }) {
-      const ends = processesAffectedBy({ by: '', event });
+      const endpoints = processesAffectedBy({ by: '', event });
       const card = cards.find(({ events }) => events.includes(event));
-      return ends.find((end) => end === card?.process) ?? ends.find((end) => lanes.has(end)) ?? ends[0] ?? '';
+      return (
+        endpoints.find((end) => end === card?.process) ??
+        endpoints.find((end) => lanes.has(end)) ??
+        endpoints[0] ??
+        ''
+      );
     },
     bringsLane: true,
     ends: ({ event }, bar) => isEventOfKind(event, 'fault.healed') && event.id === bar.event.id,
@@ -300,10 +305,10 @@ function isOfHarmedFeed(
   { changefeed }: { readonly changefeed: string },
   { origin, past }: RaceDiagramScope,
 ): boolean {
-  const named: readonly unknown[] = origin.says;
+  const statementArgs: readonly unknown[] = origin.says;
   return (
-    named.includes(changefeed) ||
-    !past.some(({ event }) => 'changefeed' in event && named.includes(event.changefeed))
+    statementArgs.includes(changefeed) ||
+    !past.some(({ event }) => 'changefeed' in event && statementArgs.includes(event.changefeed))
   );
 }
 

@@ -87,11 +87,11 @@ const overruling =
   (ctx) =>
     ctx.rng.chance(1, 2) ? [{ do: 'removeOperator', region: ctx.aim.region }, ...move(ctx)] : move(ctx);
 
-const fault = (kind: string, given: Readonly<Record<string, string | number>>): Action => ({
+const fault = (kind: string, params: Readonly<Record<string, string | number>>): Action => ({
   do: 'fault',
   id: '',
   fault: kind,
-  with: given,
+  with: params,
 });
 
 const TARGET_ERROR = must(
@@ -112,13 +112,13 @@ function peerLinks(
   kind: string,
   more: Readonly<Record<string, number>> = {},
 ): readonly Action[] {
-  const own = targetedStore(ctx)?.process ?? '';
-  const way = oneOf(['in', 'out', 'both'], ctx.rng);
+  const targetProcess = targetedStore(ctx)?.process ?? '';
+  const direction = oneOf(['in', 'out', 'both'], ctx.rng);
   return replicasOf(ctx)
-    .filter((peer) => peer !== own)
+    .filter((peer) => peer !== targetProcess)
     .map((peer) => {
-      const [from, to] = way === 'in' ? [peer, own] : [own, peer];
-      return fault(kind, { from, to, ways: way === 'both' ? 'both' : 'one', ...more });
+      const [from, to] = direction === 'in' ? [peer, targetProcess] : [targetProcess, peer];
+      return fault(kind, { from, to, ways: direction === 'both' ? 'both' : 'one', ...more });
     });
 }
 
@@ -136,9 +136,9 @@ const slowLeader: FaultActionGenerator = (ctx) => {
   const leader = targetedRegion(ctx)?.leader ?? 0;
   if (leader === 0) return [];
   const [to, addUs] = [storeProcess(leader), drawDuration(ctx.electionUs / 3, 3, ctx.rng)];
-  const ways = oneOf(['one', 'one', 'both'], ctx.rng);
+  const directions = oneOf(['one', 'one', 'both'], ctx.rng);
   return replicasOf(ctx).flatMap((from) =>
-    from === to ? [] : [fault('slow-link', { from, to, ways, addUs })],
+    from === to ? [] : [fault('slow-link', { from, to, ways: directions, addUs })],
   );
 };
 
@@ -228,9 +228,9 @@ const refuseWrites: FaultActionGenerator = (ctx) => {
       injectableErrorsOf(target).filter((each) => each !== 'min-insync-replicas'),
       rng,
     ) ?? '';
-  const drawn = drawFault(TARGET_ERROR, '', ctx);
+  const randomFault = drawFault(TARGET_ERROR, '', ctx);
   const on = rng.chance(1, 2) ? { on: 'all' } : {};
-  return [{ ...drawn, with: { ...drawn.with, process: target.id, error, ...on } }];
+  return [{ ...randomFault, with: { ...randomFault.with, process: target.id, error, ...on } }];
 };
 
 export function hasTargetServer({ sink = '', redo }: ScenarioDoc['cluster']['changefeeds'][number]): boolean {
@@ -248,8 +248,8 @@ const crashCapture: FaultActionGenerator = ({ frame, rng }) => {
 
 /** Drops, delays or duplicates one message. The engine refuses what the transport cannot do, such as duplicating a message of a stream. */
 const tamper: FaultActionGenerator = ({ frame, aim, electionUs, rng }) => {
-  const near = frame.flights.filter(({ from, to }) => from === aim.process || to === aim.process);
-  const flight = oneOf(near.length > 0 ? near : frame.flights, rng);
+  const targetFlights = frame.flights.filter(({ from, to }) => from === aim.process || to === aim.process);
+  const flight = oneOf(targetFlights.length > 0 ? targetFlights : frame.flights, rng);
   if (flight === undefined) return [];
   const [message, byUs] = [Math.floor(flight.id), drawDuration(4 * electionUs, 8, rng)];
   return [

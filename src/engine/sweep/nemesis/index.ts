@@ -91,7 +91,7 @@ export class Nemesis implements FaultInjector {
    */
   private watched: SwarmFaultSelection['cues'] = [];
   private focus: NemesisTarget | null = null;
-  private lasting = 0;
+  private activeFaultCount = 0;
   private faults: number;
   /** How many faults the nemesis has injected at each coverage point; null while coverage points trigger none. */
   private struck: Map<CoveragePointId, number> | null = null;
@@ -104,21 +104,21 @@ export class Nemesis implements FaultInjector {
    * which the faults then begin. The nemesis injects faults at the coverage points in `rare`, besides those that it draws.
    */
   constructor(
-    private readonly given: ScenarioDoc,
+    private readonly givenScenario: ScenarioDoc,
     asGiven = false,
     branch?: SearchBranchPoint,
     private readonly rare: readonly CoveragePointId[] = [],
   ) {
-    const rng = Rng.fromSeed(given.seed).fork(
-      `nemesis/${given.id}${branch === undefined ? '' : `/${branch.salt}`}`,
+    const rng = Rng.fromSeed(givenScenario.seed).fork(
+      `nemesis/${givenScenario.id}${branch === undefined ? '' : `/${branch.salt}`}`,
     );
-    this.ending = new DisasterRecoveryDriver(given);
-    const swarm = drawSwarmFaultSelection(given, rng.fork('swarm'), this.ending.lastAt, branch);
+    this.ending = new DisasterRecoveryDriver(givenScenario);
+    const swarm = drawSwarmFaultSelection(givenScenario, rng.fork('swarm'), this.ending.lastAt, branch);
     const { theme, downstream, fromUs } = swarm;
     const { scenario, names } =
       asGiven || branch !== undefined
-        ? { scenario: given, names: [] }
-        : drawVariedScenario(given, swarm, rng);
+        ? { scenario: givenScenario, names: [] }
+        : drawVariedScenario(givenScenario, swarm, rng);
     this.scenario = { ...scenario, commands: this.ending.rest };
     this.names = [
       ...new Set([theme ?? [], downstream ?? [], swarm.faultKinds].flat().map(({ name }) => name)),
@@ -130,15 +130,16 @@ export class Nemesis implements FaultInjector {
     ];
     this.rng = rng;
     this.swarm = swarm;
-    this.electionUs = electionTimeoutUsOf(given);
+    this.electionUs = electionTimeoutUsOf(givenScenario);
     // When branching off from an earlier run, number new faults after those of that run.
-    this.faults = branch === undefined ? 0 : Math.max(0, ...given.commands.map(faultNumberOf));
+    this.faults = branch === undefined ? 0 : Math.max(0, ...givenScenario.commands.map(faultNumberOf));
     if (branch !== undefined) this.planBranch(branch);
     this.repeat(2 * swarm.gapUs, (engine) => this.injectFault(engine));
     for (const each of [theme ?? [], downstream ?? []].flat()) this.round(each, fromUs);
-    for (const { at } of migrationCommandsOf(given)) this.plan(at, (engine) => this.ending.act(engine));
+    for (const { at } of migrationCommandsOf(givenScenario))
+      this.plan(at, (engine) => this.ending.act(engine));
     if (!this.ending.isOver) this.repeat(ENDING_GAP_US, (engine) => this.ending.act(engine), 0);
-    if (given.cluster.streaming !== undefined)
+    if (givenScenario.cluster.streaming !== undefined)
       this.repeat(STREAM_GAP_US, (engine) => {
         for (const action of drawStreamingFaults(engine.frame(), rng)) engine.act(action);
       });
@@ -207,14 +208,14 @@ export class Nemesis implements FaultInjector {
       );
     if (record.event.kind === 'command.applied' && record.event.action === 'disaster') this.isLost = true;
     const cue = this.watched.find(({ kind }) => kind === record.event.kind);
-    const seen = cue?.aim(record) ?? null;
-    if (cue === undefined || seen === null) return;
+    const cueTarget = cue?.aim(record) ?? null;
+    if (cue === undefined || cueTarget === null) return;
     const { rng, swarm } = this;
     // If the triggering event involves two processes, aim the fault at either.
     const aim =
-      seen.other !== undefined && rng.chance(1, 2)
-        ? { ...seen, process: seen.other, other: record.by }
-        : { ...seen, process: record.by };
+      cueTarget.other !== undefined && rng.chance(1, 2)
+        ? { ...cueTarget, process: cueTarget.other, other: record.by }
+        : { ...cueTarget, process: record.by };
     this.watched = this.watched.filter((each) => each !== cue);
     // Inject the fault at once, or about one message delay or disk write later.
     const at =
@@ -245,7 +246,7 @@ export class Nemesis implements FaultInjector {
     const victim = aim.region !== undefined && rng.chance(1, 3) ? { region: aim.region } : aim;
     const outage = aim.region !== undefined && rng.chance(1, 3) ? ISOLATE_FAULT_KIND : CRASH_FAULT_KIND;
     if (tables !== undefined && rng.chance(1, 6)) this.changeSchema(engine, tables);
-    else if (rng.chance(1, 2) && this.lasting <= this.swarm.atOnce)
+    else if (rng.chance(1, 2) && this.activeFaultCount <= this.swarm.atOnce)
       // The crashed or isolated process comes back either soon, or so late that the others have moved on without it.
       this.attempt(
         engine,
@@ -306,8 +307,10 @@ export class Nemesis implements FaultInjector {
   private focused(frame: Frame): Partial<NemesisTarget> {
     // After a disaster only the downstream cluster, the targets and the tools are left.
     if (this.isLost) {
-      const living = frame.processes.filter(({ health, kind }) => health === 'up' && kind !== 'client');
-      const [process, other] = drawSeveralByWeight(living, 2, () => 1, this.rng).map(({ id }) => id);
+      const liveProcesses = frame.processes.filter(
+        ({ health, kind }) => health === 'up' && kind !== 'client',
+      );
+      const [process, other] = drawSeveralByWeight(liveProcesses, 2, () => 1, this.rng).map(({ id }) => id);
       return process === undefined ? {} : { process, other: other ?? process };
     }
     if (!this.swarm.isFocused) return {};
@@ -322,22 +325,22 @@ export class Nemesis implements FaultInjector {
    */
   private injectFault(engine: Engine, aimed?: Partial<NemesisTarget>): void {
     const { rng, swarm } = this;
-    const isFull = this.lasting >= swarm.atOnce + (aimed === undefined ? 0 : 1);
+    const isFull = this.activeFaultCount >= swarm.atOnce + (aimed === undefined ? 0 : 1);
     const kinds = swarm.faultKinds.filter(({ isOperation }) => !isFull || isOperation === true);
     if (kinds.length === 0) return;
-    const given = aimed ?? this.focused(engine.frame());
+    const target = aimed ?? this.focused(engine.frame());
     for (let draw = 0; draw < DRAWS_MAX; draw++) {
       const kind = drawByWeight(kinds, ({ weight }) => weight, rng);
-      if (kind === undefined || this.attempt(engine, kind, given, this.lengthOf(kind))) return;
+      if (kind === undefined || this.attempt(engine, kind, target, this.lengthOf(kind))) return;
     }
   }
 
   /** Submits a random schema change, or sometimes several at once, which then wait for each other or commit out of order. */
   private changeSchema(engine: Engine, tables: readonly TableSpec[]): void {
-    let left = oneOf([1, 1, 3], this.rng);
-    for (let draw = 0; draw < 3 * DRAWS_MAX && left > 0; draw++) {
+    let remaining = oneOf([1, 1, 3], this.rng);
+    for (let draw = 0; draw < 3 * DRAWS_MAX && remaining > 0; draw++) {
       const action = drawDdl(tables, this.rng);
-      if (!isRenameAcrossFilter(action, this.scenario) && engine.act(action).ok) left--;
+      if (!isRenameAcrossFilter(action, this.scenario) && engine.act(action).ok) remaining--;
     }
   }
 
@@ -358,7 +361,7 @@ export class Nemesis implements FaultInjector {
 
   /** Changes the load at random, but only if the script does: a seed of any other document keeps its run. */
   private planLoadChanges(rng: Rng): void {
-    if (this.given.commands.some((command) => command.do === 'setLoad'))
+    if (this.givenScenario.commands.some((command) => command.do === 'setLoad'))
       this.repeat(this.lengthUs / 2, (engine) => engine.act({ do: 'setLoad', times: oneOf(LOADS, rng) }));
   }
 
@@ -368,10 +371,12 @@ export class Nemesis implements FaultInjector {
    */
   private planNamedTxns(rng: Rng, branch?: SearchBranchPoint): void {
     const bank = firstBankWorkload(this.scenario);
-    const isSwitchedOver = migrationCommandsOf(this.given).some((command) => command.do === 'switchover');
+    const isSwitchedOver = migrationCommandsOf(this.givenScenario).some(
+      (command) => command.do === 'switchover',
+    );
     if (bank?.mode !== 'pessimistic' || isSwitchedOver || rng.chance(1, 2)) return;
-    for (let left = rng.between(1, 6); left > 0; left--) {
-      const statements = drawNamedTxn(`n${branch?.salt ?? 0}-${left}`, bank, rng);
+    for (let txnsLeft = rng.between(1, 6); txnsLeft > 0; txnsLeft--) {
+      const statements = drawNamedTxn(`n${branch?.salt ?? 0}-${txnsLeft}`, bank, rng);
       let at = this.swarm.fromUs + rng.below(this.lengthUs);
       for (const action of statements) {
         const isLast = action === statements.at(-1);
@@ -410,7 +415,7 @@ export class Nemesis implements FaultInjector {
     if (isTheme && kind.isDownstream === true && tables !== undefined && rng.chance(1, 2))
       this.plan(soon(), (engine) => this.changeSchema(engine, tables));
     if (meanwhile === undefined) return;
-    for (let left = rng.between(isTheme ? 2 : 1, 3); left > 0; left--)
+    for (let remaining = rng.between(isTheme ? 2 : 1, 3); remaining > 0; remaining--)
       this.plan(soon(), (engine) => {
         const frame = engine.frame();
         // A fault mostly affects a whole store or link, so sometimes target one of its other Regions.
@@ -456,12 +461,12 @@ export class Nemesis implements FaultInjector {
       .filter((action) => engine.act(action).ok);
     if (done.length === 0) return false;
     this.toAgents.push(...new Set(done.flatMap((action) => relayAgentFaultName(action, frame) ?? [])));
-    const ends = done.flatMap((action) => inverseAction(action) ?? []);
-    if (ends.length > 0) {
-      this.lasting++;
+    const inverseActions = done.flatMap((action) => inverseAction(action) ?? []);
+    if (inverseActions.length > 0) {
+      this.activeFaultCount++;
       this.plan(engine.at + lastsUs, (later) => {
-        this.lasting--;
-        for (const action of ends) later.act(action);
+        this.activeFaultCount--;
+        for (const action of inverseActions) later.act(action);
       });
     }
     return true;

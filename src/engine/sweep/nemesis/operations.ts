@@ -29,12 +29,12 @@ export function splitActions({ aim: { region } }: NemesisContext): readonly Acti
 export function mergeActions({ frame, aim: { region } }: NemesisContext): readonly Action[] {
   const all = upstreamRegions(frame);
   const index = all.findIndex(({ id }) => id === region);
-  const own = all[index];
-  if (own === undefined) return [];
+  const targetRegion = all[index];
+  if (targetRegion === undefined) return [];
   return [all[index - 1], all[index + 1]].flatMap((next): Action[] => {
     if (next === undefined) return [];
-    const from = next.stores.find((store) => !own.stores.includes(store));
-    const to = own.stores.find((store) => !next.stores.includes(store));
+    const from = next.stores.find((store) => !targetRegion.stores.includes(store));
+    const to = targetRegion.stores.find((store) => !next.stores.includes(store));
     return [
       { do: 'mergeRegion', region, target: next.id },
       { do: 'mergeRegion', region: next.id, target: region },
@@ -85,9 +85,13 @@ export function storeChanges(ctx: NemesisContext): readonly Action[] {
   const row = targetedStore(ctx);
   if (row?.cluster !== 'upstream') return [];
   // A new store takes the address of one that has left, if there is one.
-  const left = ctx.frame.stores.find(({ service, diskLost }) => service === 'Tombstone' && !diskLost);
+  const tombstoneStore = ctx.frame.stores.find(
+    ({ service, diskLost }) => service === 'Tombstone' && !diskLost,
+  );
   return [
-    left === undefined ? { do: 'addStore', az: row.az } : { do: 'addStore', az: left.az, addressOf: left.id },
+    tombstoneStore === undefined
+      ? { do: 'addStore', az: row.az }
+      : { do: 'addStore', az: tombstoneStore.az, addressOf: tombstoneStore.id },
     { do: 'deleteStore', store: row.id },
     { do: 'cancelDeleteStore', store: row.id },
     { do: 'loseDisk', store: row.id },
@@ -97,10 +101,10 @@ export function storeChanges(ctx: NemesisContext): readonly Action[] {
 
 /** Lists operations on a changefeed. It never creates another, which would be a second writer of the same keys. */
 export function changefeedAdminActions({ frame, rng }: NemesisContext): readonly Action[] {
-  const drawn = oneOf(frame.changefeeds, rng);
+  const randomFeed = oneOf(frame.changefeeds, rng);
   const capture = oneOf(frame.captures, rng)?.process;
-  if (drawn === undefined || capture === undefined) return [];
-  const { id: changefeed, spans } = drawn;
+  if (randomFeed === undefined || capture === undefined) return [];
+  const { id: changefeed, spans } = randomFeed;
   const span = rng.below(Math.max(1, spans.length));
   return [
     { do: 'pauseChangefeed', changefeed },

@@ -38,9 +38,9 @@ function clusterFault(
 ): readonly Action[] {
   const one = <T>(all: readonly T[]): T => must(all[rng.below(all.length)], 'choice');
   const sql = (text: string): Action => ({ do: 'sql', text, stream });
-  const away = processes.find(({ health }) => health !== 'up');
-  if (away !== undefined && rng.below(3) > 0)
-    return [{ do: away.health === 'down' ? 'restart' : 'resume', process: away.id }];
+  const absentProcess = processes.find(({ health }) => health !== 'up');
+  if (absentProcess !== undefined && rng.below(3) > 0)
+    return [{ do: absentProcess.health === 'down' ? 'restart' : 'resume', process: absentProcess.id }];
   if (views.length === 0) return [];
   const { name: view, process } = one(views);
   // Select from a random view, in `bank` or another database. If the view lacks the column, the statement fails, as it would for a real

@@ -138,8 +138,8 @@ export const REGION_EXERCISE: Turn = {
       const figures = { regions, store };
       if (regions === 1 || leaders.size === 3)
         return { kind: regions === 1 ? 'one' : 'spread', figures, points: 'stage:regions' };
-      const lacking = regions < STORES.length ? 'few' : 'idle';
-      return { kind: leaders.size === 1 ? 'together' : lacking, figures, points: `store:${store}` };
+      const fallbackKind = regions < STORES.length ? 'few' : 'idle';
+      return { kind: leaders.size === 1 ? 'together' : fallbackKind, figures, points: `store:${store}` };
     },
   ),
 };

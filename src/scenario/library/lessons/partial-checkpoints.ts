@@ -40,16 +40,16 @@ const STALENESS = defineFeedback(
     const slow = viewsOf('partial')
       .filter(({ rowUs }) => rowUs === SLOW_ROW_US)
       .map(({ name }) => name);
-    const needed = ['accounts', 'rich'].find((name) => slow.includes(name));
-    const view = needed ?? slow[0] ?? '';
+    const preferredView = ['accounts', 'rich'].find((name) => slow.includes(name));
+    const view = preferredView ?? slow[0] ?? '';
     const texts = {
       figures: { view, age: STALE_S, row: SLOW_ROW_US / US_PER_S },
       points: 'view:partial/rich',
     };
-    if (needed === 'accounts' && isStale('partial', needed)) return { kind: 'input', ...texts };
+    if (preferredView === 'accounts' && isStale('partial', preferredView)) return { kind: 'input', ...texts };
     if (isStale('partial')) return slow.includes('rich') ? { kind: 'itself', ...texts } : null;
     if (slow.length === 0) return isStale('global') ? null : { kind: 'fresh', ...texts };
-    if (needed === undefined && isStale('global')) return { kind: 'spared', ...texts };
+    if (preferredView === undefined && isStale('global')) return { kind: 'spared', ...texts };
     return { kind: 'slowed', ...texts, points: `card:${view}`, rate: 0.7 };
   },
 );

@@ -94,35 +94,35 @@ export const batch: OperationKind = {
   onSpansRegions(slot: Slot, call: Call, range: KeyRange, host: OperationHost, ctx: ActorContext): void {
     const { items } = specOf(slot);
     const inside: number[] = [];
-    const rest: number[] = [];
+    const outside: number[] = [];
     for (const i of partOf(slot, call)) {
       const isInside = rangeContains(range, encodeRawKey(must(items[i], 'item').key));
-      (isInside ? inside : rest).push(i);
+      (isInside ? inside : outside).push(i);
     }
     send(slot, inside, host, ctx);
-    send(slot, rest, host, ctx);
+    send(slot, outside, host, ctx);
   },
 
   onAnswer(slot: Slot, call: Call, answer: Answer, host: OperationHost, ctx: ActorContext): void {
     const { op, items } = specOf(slot);
     const part = partOf(slot, call);
     const { requests, ...work } = workOf(slot);
-    const found = work.found.slice();
+    const results = work.found.slice();
     const latencyUs = ctx.monotonicUs() - slot.invokedAtUs;
     part.forEach((i, index) => {
       const { key, value } = must(items[i], 'item');
       const request = must(requests[i], 'request');
-      const seen =
+      const readResult =
         op === 'batchGet'
           ? must((answer as RawBatchGetResponse).found[index], 'found')
           : { value, ts: (answer as RawWriteResponse).ts };
-      found[i] = seen;
+      results[i] = readResult;
       if (request === 0) return;
       const { process: client } = host;
-      ctx.trace({ kind: 'client.acked', client, request, op: OPS[op], key, ...seen, latencyUs });
+      ctx.trace({ kind: 'client.acked', client, request, op: OPS[op], key, ...readResult, latencyUs });
     });
     slot.work = {
-      ...{ ...work, requests, found },
+      ...{ ...work, requests, found: results },
       outstanding: work.outstanding - part.length,
       answered: work.answered + part.length,
     };
@@ -133,14 +133,14 @@ export const batch: OperationKind = {
     const { op, items } = specOf(slot);
     const part = partOf(slot, call);
     const work = workOf(slot);
-    const how: Ending = slot.undetermined && op !== 'batchGet' ? 'unknown' : 'failed';
+    const ending: Ending = slot.undetermined && op !== 'batchGet' ? 'unknown' : 'failed';
     for (const i of part) {
       const { key } = must(items[i], 'item');
       const request = must(work.requests[i], 'request');
       if (request === 0) continue;
-      ctx.trace({ kind: `client.${how}`, client: host.process, request, op: OPS[op], key, error });
+      ctx.trace({ kind: `client.${ending}`, client: host.process, request, op: OPS[op], key, error });
     }
-    const worst = work.how === 'unknown' ? work.how : how;
+    const worst = work.how === 'unknown' ? work.how : ending;
     slot.work = { ...work, outstanding: work.outstanding - part.length, how: worst, error };
     finish(slot, host, ctx);
   },
@@ -154,14 +154,18 @@ function send(slot: Slot, part: readonly number[], host: OperationHost, ctx: Act
   const work = workOf(slot);
   const tag = work.parts.length;
   slot.work = { ...work, parts: [...work.parts, part] };
-  const chosen = part.map((i) => must(items[i], 'item'));
-  const keys = chosen.map(({ key }) => encodeRawKey(key));
+  const partItems = part.map((i) => must(items[i], 'item'));
+  const keys = partItems.map(({ key }) => encodeRawKey(key));
   let bytes = REQUEST_BYTES;
-  for (const { key, value } of chosen) bytes += key.length + simulatedSizeOf(value);
+  for (const { key, value } of partItems) bytes += key.length + simulatedSizeOf(value);
   const body =
     op === 'batchGet'
-      ? { kind: 'raw.batch-get', bytes, ...{ keys: chosen.map(({ key }) => key) } }
-      : { kind: 'raw.write', bytes, ...{ pairs: chosen.map(({ key, value }) => rawPair(key, value, ttlS)) } };
+      ? { kind: 'raw.batch-get', bytes, ...{ keys: partItems.map(({ key }) => key) } }
+      : {
+          kind: 'raw.write',
+          bytes,
+          ...{ pairs: partItems.map(({ key, value }) => rawPair(key, value, ttlS)) },
+        };
   const encodedKey = must(keys[0], 'first key');
   host.call(slot, { encodedKey, keys, body, readOnly: op === 'batchGet', tag, pinned: 0 }, ctx);
 }
@@ -173,8 +177,8 @@ function finish(slot: Slot, host: OperationHost, ctx: ActorContext): void {
   if (outstanding > 0) return;
   const keys = items.length;
   if (error !== null) {
-    const some = how === 'unknown' ? 'answer.some-unknown' : 'answer.some-failed';
-    host.answerConsole(slot, [some, answered, keys, error], ctx);
+    const answerKey = how === 'unknown' ? 'answer.some-unknown' : 'answer.some-failed';
+    host.answerConsole(slot, [answerKey, answered, keys, error], ctx);
   } else if (op === 'batchGet') host.answerConsole(slot, foundAnswer(slot), ctx);
   else host.answerConsole(slot, ['answer.all-written', keys, countSentCalls(parts)], ctx);
   host.end(slot, how, ctx);

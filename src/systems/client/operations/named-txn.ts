@@ -57,21 +57,21 @@ export function takeStatement(slot: Slot, host: OperationHost, ctx: ActorContext
   }
   const { statement, typed } = next;
   if (statement.type === 'update') {
-    const known = new Set(reads);
-    const added = statement.keys.filter((key) => !known.has(key));
+    const readKeys = new Set(reads);
+    const added = statement.keys.filter((key) => !readKeys.has(key));
     // A transfer is two SQL statements, and the one for the payer runs first.
     const isPayerNew = statement.amount !== undefined && added.length === 2;
-    const ends = [...(isPayerNew ? [reads.length + 1] : []), reads.length + added.length];
-    const plan = { reads: [...reads, ...added], statements: [...statements, ...ends] };
+    const statementEnds = [...(isPayerNew ? [reads.length + 1] : []), reads.length + added.length];
+    const plan = { reads: [...reads, ...added], statements: [...statements, ...statementEnds] };
     change(slot, { queue, updates: [...updates, statement] }, plan);
   } else change(slot, { queue }, { ending: statement.type });
   slot.typed = typed;
   slot.invokedAtUs = ctx.monotonicUs();
   slot.deadlineUs = slot.invokedAtUs + ctx.limit('client.op-seconds') * US_PER_S;
-  const about = { client: host.process, request: slot.request };
-  ctx.trace({ kind: 'txn.statement', ...about, txn: name, statement: statement.type });
+  const eventFields = { client: host.process, request: slot.request };
+  ctx.trace({ kind: 'txn.statement', ...eventFields, txn: name, statement: statement.type });
   const key = (statement.type === 'update' ? statement.keys : reads)[0] ?? '';
-  ctx.report({ is: 'write-began', ...about, op: 'txn', key });
+  ctx.report({ is: 'write-began', ...eventFields, op: 'txn', key });
   return true;
 }
 

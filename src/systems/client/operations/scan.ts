@@ -73,16 +73,16 @@ function scanNextRegion(slot: Slot, host: OperationHost, ctx: ActorContext): voi
     const latencyUs = ctx.monotonicUs() - slot.invokedAtUs;
     const keys = rows.map(({ key }) => key);
     const values = keyOnly ? [] : rows.map(({ value }) => value);
-    const seen = { keys, values, regionCount: regions, latencyUs };
-    ctx.trace({ kind: 'client.scanned', client: host.process, request, ...seen });
+    const scanResult = { keys, values, regionCount: regions, latencyUs };
+    ctx.trace({ kind: 'client.scanned', client: host.process, request, ...scanResult });
     host.answerConsole(slot, rowsAnswer(rows, keyOnly, regions), ctx);
     host.end(slot, 'acked', ctx);
     return;
   }
-  const left = limit - rows.length;
+  const rowsLeft = limit - rows.length;
   const encodedKey = reverse ? justBelow(endKey) : startKey;
-  const wanted = { startKey, endKey, limit: left, reverse, keyOnly };
-  const body = { kind: 'raw.scan', bytes: REQUEST_BYTES + startKey.length + endKey.length, ...wanted };
+  const scanParams = { startKey, endKey, limit: rowsLeft, reverse, keyOnly };
+  const body = { kind: 'raw.scan', bytes: REQUEST_BYTES + startKey.length + endKey.length, ...scanParams };
   host.call(slot, { encodedKey, body, readOnly: true, tag: 0, pinned: 0 }, ctx);
 }
 

@@ -53,23 +53,32 @@ export const single: OperationKind = {
     const { op, key, value } = specOf(slot);
     const response = answer as RawWriteResponse | RawGetResponse;
     const latencyUs = ctx.monotonicUs() - slot.invokedAtUs;
-    const seen = response.kind === 'raw.get-response' ? response.value : value;
+    const resultValue = response.kind === 'raw.get-response' ? response.value : value;
     const { ts } = response;
-    const result: SingleResult = { value: seen };
+    const result: SingleResult = { value: resultValue };
     slot.work = result;
     const { request } = slot;
-    ctx.trace({ kind: 'client.acked', client: host.process, request, op, key, value: seen, ts, latencyUs });
-    host.answerConsole(slot, op === 'get' ? readAnswer(seen, ts) : ['answer.written', ts], ctx);
+    ctx.trace({
+      kind: 'client.acked',
+      client: host.process,
+      request,
+      op,
+      key,
+      value: resultValue,
+      ts,
+      latencyUs,
+    });
+    host.answerConsole(slot, op === 'get' ? readAnswer(resultValue, ts) : ['answer.written', ts], ctx);
     host.end(slot, 'acked', ctx);
   },
 
   onGaveUp(slot: Slot, _call: Call, error: ClientFailure, host: OperationHost, ctx: ActorContext): void {
     const { op, key } = specOf(slot);
     const { request } = slot;
-    const how = slot.undetermined && op !== 'get' ? 'unknown' : 'failed';
-    ctx.trace({ kind: `client.${how}`, client: host.process, request, op, key, error });
-    host.answerConsole(slot, [`answer.${how}`, error], ctx);
-    host.end(slot, how, ctx);
+    const ending = slot.undetermined && op !== 'get' ? 'unknown' : 'failed';
+    ctx.trace({ kind: `client.${ending}`, client: host.process, request, op, key, error });
+    host.answerConsole(slot, [`answer.${ending}`, error], ctx);
+    host.end(slot, ending, ctx);
   },
 };
 

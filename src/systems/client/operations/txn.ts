@@ -163,11 +163,11 @@ class WorkloadTxn implements TxnHost {
       case 'committing':
       case 'prewriting': {
         if (script === null && mode !== 'pessimistic') return;
-        const about = { client, request, startTs: event.startTs };
+        const eventFields = { client, request, startTs: event.startTs };
         ctx.trace(
           event.type === 'committing'
-            ? { kind: 'txn.committing', ...about, keys: event.keys }
-            : { kind: 'txn.prewriting', ...about },
+            ? { kind: 'txn.committing', ...eventFields, keys: event.keys }
+            : { kind: 'txn.prewriting', ...eventFields },
         );
         return;
       }
@@ -190,8 +190,10 @@ class WorkloadTxn implements TxnHost {
           ctx,
         );
         // An application retries after a conflict or a deadlock, so these count as aborts. A lock timeout counts as a failure.
-        const how = abortReasonOf(error) === 'lockTimeout' ? 'failed' : 'aborted';
-        ctx.report(isRetried ? { is: 'write-restarted', request } : { is: 'write-ended', request, how });
+        const ending = abortReasonOf(error) === 'lockTimeout' ? 'failed' : 'aborted';
+        ctx.report(
+          isRetried ? { is: 'write-restarted', request } : { is: 'write-ended', request, how: ending },
+        );
         return;
       }
       case 'aborted':

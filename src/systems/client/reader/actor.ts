@@ -89,16 +89,21 @@ export class ReaderActor extends ClientActor {
   }
 
   override receive(from: ProcessId, message: Message, ctx: ActorContext): void {
-    const known = message as ReadOnce | SetReads | GetReadStateResponse;
-    switch (known.kind) {
+    const typedMessage = message as ReadOnce | SetReads | GetReadStateResponse;
+    switch (typedMessage.kind) {
       case 'client.read':
-        this.begin(this.slots.takeOneOff(), this.reads.readOf([known.key], known.store), known.typed, ctx);
+        this.begin(
+          this.slots.takeOneOff(),
+          this.reads.readOf([typedMessage.key], typedMessage.store),
+          typedMessage.typed,
+          ctx,
+        );
         return;
       case 'client.set-reads':
-        this.reads.change(known.change);
+        this.reads.change(typedMessage.change);
         return;
       case 'pd.get-read-state-response':
-        this.oracle.onState(known);
+        this.oracle.onState(typedMessage);
         return;
       default:
         super.receive(from, message, ctx);
@@ -201,9 +206,10 @@ export class ReaderActor extends ClientActor {
     // Calls that resolve a lock go to the leader.
     if (call.spec.body.kind !== 'kv.get') return { store: target.store };
     const { region } = target;
-    const known = call.tries as Tries | null;
-    const isSame = known?.region.id === region.id && sameEpoch(known.region.epoch, region.epoch);
-    const before = isSame ? known.attempts : [];
+    const previousTries = call.tries as Tries | null;
+    const isSame =
+      previousTries?.region.id === region.id && sameEpoch(previousTries.region.epoch, region.epoch);
+    const before = isSame ? previousTries.attempts : [];
     const attempt = this.attemptAfter(before, call, target, ctx);
     ctx.sometimes('read.no-replica-left', attempt === null, region.id);
     call.tries = attempt && ({ region, attempts: [...before, attempt] } satisfies Tries);
@@ -345,8 +351,8 @@ export class ReaderActor extends ClientActor {
 
   private recordPdWait(ctx: ActorContext): void {
     const lateUs = ctx.monotonicUs() - pdTimeoutUs(this.client) / 2;
-    const waits = (slot: Slot) => slot.invokedAtUs < lateUs && workOf(slot).phase === 'start-ts';
-    const slot = this.slots.busy().find(waits);
+    const awaitsStartTs = (slot: Slot) => slot.invokedAtUs < lateUs && workOf(slot).phase === 'start-ts';
+    const slot = this.slots.busy().find(awaitsStartTs);
     if (slot !== undefined) this.recordFailure(slot, ['failure.no-timestamp'], ctx);
   }
 }

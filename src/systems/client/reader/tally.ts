@@ -52,12 +52,12 @@ export class ReadStats {
   onFailure(cause: ClientFailure, nowUs: number): void {
     if (this.open === null) return;
     const { sinceUs, lastErrorUs, timeByCause } = this.open;
-    const same = timeByCause.find((each) => nameOf(each.cause) === nameOf(cause));
-    const us = (same?.us ?? 0) + nowUs - lastErrorUs;
+    const causeEntry = timeByCause.find((each) => nameOf(each.cause) === nameOf(cause));
+    const us = (causeEntry?.us ?? 0) + nowUs - lastErrorUs;
     this.open = {
       sinceUs,
       lastErrorUs: nowUs,
-      timeByCause: [...timeByCause.filter((each) => each !== same), { cause, us }],
+      timeByCause: [...timeByCause.filter((each) => each !== causeEntry), { cause, us }],
     };
   }
 

@@ -51,9 +51,9 @@ export class CounterWorkload extends Workload {
     if (phased && opsStarted === spec.keys && !this.released) return BARRIER;
     const perKey = (phased ? 1 : 2) + (spec.readBack ? 1 : 0);
     const first = phased && opsStarted < spec.keys;
-    const rest = phased ? opsStarted - spec.keys : opsStarted;
-    const key = keyOf(this.context.firstThread + thread, first ? opsStarted : Math.floor(rest / perKey));
-    const step = (rest % perKey) + (phased ? 1 : 0);
+    const opIndex = phased ? opsStarted - spec.keys : opsStarted;
+    const key = keyOf(this.context.firstThread + thread, first ? opsStarted : Math.floor(opIndex / perKey));
+    const step = (opIndex % perKey) + (phased ? 1 : 0);
     if (!first && step === 2) return move({ op: 'get', key, value: null });
     const value = valueOf(key, this.context.run * 2 + (first || step === 0 ? 1 : 2), spec.valueBytes);
     return move({ op: 'put', key, value });

@@ -72,11 +72,11 @@ export class LocksWorkload extends Workload {
     if (how !== 'acked' || result === null) return;
     if (view.unconfirmedValue !== '') {
       const { value } = result as SingleResult;
-      const mine = value === view.unconfirmedValue;
+      const isOwnValue = value === view.unconfirmedValue;
       this.views.set(thread, {
         ...view,
         unconfirmedValue: '',
-        held: mine ? view.unconfirmedValue : '',
+        held: isOwnValue ? view.unconfirmedValue : '',
         free: freeOf(value),
       });
       return;

@@ -54,7 +54,7 @@ export class YcsbWorkload extends Workload {
   /** The number of records that readers may assume to exist. */
   private readable: number;
   /** The number of operations begun after the load phase. */
-  private begun = 0;
+  private operationsBegun = 0;
 
   constructor(spec: YcsbSpec, place: WorkloadContext, tables: Distributions = tablesOf(spec)) {
     super(spec, place);
@@ -91,9 +91,9 @@ export class YcsbWorkload extends Workload {
       this.steps[thread] = 'run';
       return this.put(step.write, thread, opsStarted);
     }
-    const over = !this.continued && spec.operations > 0 && this.begun >= spec.operations;
-    if (over || this.isOver(spec.endAtUs, nowUs)) return DONE;
-    this.begun++;
+    const isQuotaReached = !this.continued && spec.operations > 0 && this.operationsBegun >= spec.operations;
+    if (isQuotaReached || this.isOver(spec.endAtUs, nowUs)) return DONE;
+    this.operationsBegun++;
     return this.mixed(thread, opsStarted, rng());
   }
 
@@ -142,7 +142,7 @@ export class YcsbWorkload extends Workload {
     copy.steps = { ...this.steps };
     copy.inserted = this.inserted;
     copy.readable = this.readable;
-    copy.begun = this.begun;
+    copy.operationsBegun = this.operationsBegun;
     return copy;
   }
 

@@ -55,8 +55,8 @@ export class ComputeNode extends StreamServer implements Actor {
         break;
       case 'stream.open': {
         const { opening } = message;
-        for (const [id, former] of this.actors)
-          if (former.opening.view.id === opening.view.id) this.actors.delete(id);
+        for (const [id, existingActor] of this.actors)
+          if (existingActor.opening.view.id === opening.view.id) this.actors.delete(id);
         this.actors.set(opening.actor, new StreamActor(this.env, opening, this.rowUsOf(opening.view)));
         break;
       }
@@ -106,9 +106,9 @@ export class ComputeNode extends StreamServer implements Actor {
   }
 
   afterCrash(): ComputeNode {
-    const fresh = new ComputeNode(this.env);
-    fresh.costs = new Map(this.costs);
-    return fresh;
+    const newNode = new ComputeNode(this.env);
+    newNode.costs = new Map(this.costs);
+    return newNode;
   }
 
   private sendHeartbeat(ctx: ActorContext): void {

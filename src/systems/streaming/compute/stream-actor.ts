@@ -145,14 +145,14 @@ export class StreamActor {
     const { storage, paths } = this.state;
     const all = [paths, ...this.opening.snapshots];
     if (!storage.fetch(all.flat(), ctx)) return;
-    const found = all.map((each) => storage.read(each)).filter((objects) => objects !== null);
-    if (found.length < all.length) {
+    const loadedObjects = all.map((each) => storage.read(each)).filter((objects) => objects !== null);
+    if (loadedObjects.length < all.length) {
       this.failure = 'read';
       return;
     }
     storage.forget(all.flat());
-    const [own = [], ...snapshots] = found;
-    this.cursor = this.state.load(own, ctx);
+    const [ownObjects = [], ...snapshots] = loadedObjects;
+    this.cursor = this.state.load(ownObjects, ctx);
     const {
       position: [ts],
       offsets,
@@ -181,8 +181,8 @@ export class StreamActor {
   private connect(outlets: readonly Outlet[]): void {
     this.phase = 'running';
     this.outputs = outlets.map((to) => {
-      const known = this.outputTo(to.actor, to.input);
-      if (known !== undefined) return known;
+      const existingOutput = this.outputTo(to.actor, to.input);
+      if (existingOutput !== undefined) return existingOutput;
       const output = new Output(to, this.env.spec.channelRows);
       output.pushRows(this.state.operators.rows.dirty.all);
       return output;
@@ -210,9 +210,9 @@ export class StreamActor {
   /** Fetches the next objects of an input's log. Only `logBufferEpochs` epochs are in memory, however far behind the reader is. */
   private readLog({ items, sender }: Input, ctx: ActorContext): void {
     const { storage } = this.state;
-    let room = sender === null ? this.env.spec.logBufferEpochs : 0;
+    let epochsLeft = sender === null ? this.env.spec.logBufferEpochs : 0;
     for (const [i, item] of items.entries()) {
-      if (item.is !== 'barrier' && room-- === 0) return;
+      if (item.is !== 'barrier' && epochsLeft-- === 0) return;
       if (item.is !== 'object' || !storage.fetch([item.path], ctx)) continue;
       const log = storage.read([item.path])?.[0]?.tables.find(({ name }) => name === 'rows');
       storage.forget([item.path]);

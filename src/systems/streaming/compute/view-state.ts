@@ -59,14 +59,14 @@ export class ViewState {
     const { actor, view } = this.opening;
     const { rows } = this.operators;
     const prev = this.epoch;
-    const whole = prev === 0 || this.objects % ctx.limit('stream.object-chain') === 0;
-    ctx.sometimes('limit.stream.object-chain', whole && prev !== 0);
+    const isFullObject = prev === 0 || this.objects % ctx.limit('stream.object-chain') === 0;
+    ctx.sometimes('limit.stream.object-chain', isFullObject && prev !== 0);
     const path = `${view.name}/${actor}-${this.objects++}-epoch-${epoch}.json`;
     const log = rows.dirty.all;
     const tables = [...this.operators.tables].map(([name, table]) => ({
       name,
       changes: table.takeDirty(),
-      whole: whole ? table.all : null,
+      whole: isFullObject ? table.all : null,
     }));
     if (this.cursorPath !== null) this.storage.put(this.cursorPath, { epoch, cursor, tables: [] }, ctx);
     this.storage.put(path, { epoch, cursor, tables }, ctx);
@@ -74,7 +74,7 @@ export class ViewState {
     const logBytes = log.length === 0 ? 0 : JSON.stringify(log).length;
     return {
       path,
-      whole,
+      whole: isFullObject,
       prev,
       position: cursor.position,
       changes: log.length,

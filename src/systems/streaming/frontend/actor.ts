@@ -132,8 +132,8 @@ export class FrontendActor extends StreamServer implements Actor {
       const first = rows
         .slice(0, ROWS_TRACED)
         .map((row) => `(${row.map((cell) => cell ?? 'NULL').join(', ')})`);
-      const shown = first.join(' ') + (rows.length > ROWS_TRACED ? ' …' : '');
-      ctx.trace({ kind: 'stream.answered', stream: this.env.spec.id, text, ok, says, shown });
+      const rowsPreview = first.join(' ') + (rows.length > ROWS_TRACED ? ' …' : '');
+      ctx.trace({ kind: 'stream.answered', stream: this.env.spec.id, text, ok, says, shown: rowsPreview });
       this.answer = { at: ctx.monotonicUs(), text, ...outcome };
       this.running = null;
     }

@@ -24,9 +24,9 @@ export function readEpoch(
 ): EpochChoice | null {
   const each = views.map(({ name, committed }) => `${name} ${committed}`).join(', ');
   const common = Math.min(...views.map(({ committed }) => committed));
-  const latestEpoch = (why: Exclude<QueryEpochReason, readonly ['read.latest', string]>): EpochChoice => ({
-    epochs: views.map(() => why[1]),
-    why,
+  const latestEpoch = (reason: Exclude<QueryEpochReason, readonly ['read.latest', string]>): EpochChoice => ({
+    epochs: views.map(() => reason[1]),
+    why: reason,
   });
   switch (policy) {
     case 'global-min':

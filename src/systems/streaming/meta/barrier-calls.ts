@@ -50,9 +50,9 @@ export function sendBarrierComplete(meta: MetaState, ctx: ActorContext): void {
     const { epoch } = newest;
     const views = shares.map(({ view }) => view);
     ctx.trace({ kind: 'stream.inject-answered', stream: meta.stream, views: namesOf(views), epoch });
-    for (const here of byNode(views)) {
-      const actors = here.map((view) => meta.job(view).actor);
-      meta.sendToNodeOf(here[0], { kind: 'stream.barrier-complete', epoch, actors }, ctx);
+    for (const nodeViews of byNode(views)) {
+      const actors = nodeViews.map((view) => meta.job(view).actor);
+      meta.sendToNodeOf(nodeViews[0], { kind: 'stream.barrier-complete', epoch, actors }, ctx);
     }
   }
 }

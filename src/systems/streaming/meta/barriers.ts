@@ -60,16 +60,18 @@ export function mergingInto(meta: MetaState, graph: readonly StoredView[]): Stor
 function inject(meta: MetaState, graph: readonly StoredView[], due: Due, ctx: ActorContext): void {
   const { epoch, checkpoint } = due;
   const barrier = meta.nextBarrier++;
-  const held = graph.filter((view) => isTable(view) && laggingReaderOf(view, meta.version) !== undefined);
+  const heldTables = graph.filter(
+    (view) => isTable(view) && laggingReaderOf(view, meta.version) !== undefined,
+  );
   ctx.trace({
     kind: 'stream.injected',
     stream: meta.stream,
     views: namesOf(graph),
     epoch,
     checkpoint,
-    held: namesOf(held),
+    held: namesOf(heldTables),
   });
-  ctx.sometimes('stream.table-held-back', held.length > 0);
+  ctx.sometimes('stream.table-held-back', heldTables.length > 0);
   const unary = meta.env.spec.barrierRpc === 'unary';
   const assignShare = (view: StoredView) => {
     const job = meta.job(view);
@@ -90,13 +92,13 @@ function inject(meta: MetaState, graph: readonly StoredView[], due: Due, ctx: Ac
       collected: false,
       upload: null,
     });
-    return { actor: job.actor, barrier: { epoch, checkpoint, hold: held.includes(view), reads } };
+    return { actor: job.actor, barrier: { epoch, checkpoint, hold: heldTables.includes(view), reads } };
   };
   if (unary)
-    for (const here of byNode(graph))
+    for (const nodeViews of byNode(graph))
       meta.sendToNodeOf(
-        here[0],
-        { kind: 'stream.inject-barrier', barrier, actors: here.map(assignShare) },
+        nodeViews[0],
+        { kind: 'stream.inject-barrier', barrier, actors: nodeViews.map(assignShare) },
         ctx,
       );
   else
@@ -123,9 +125,12 @@ export function laggingReaderOf(view: StoredView, version: Version): StoredView 
   if (maxLagEpochs === 0) return undefined;
   for (const reader of readersOf(view, version)) {
     if (reader.creating || !sharesEpochs(view, reader, version)) continue;
-    const behind = checkpointsAfter(view, cursorOn(view, reader)).filter(({ changes }) => changes > 0);
-    const found = behind.length >= maxLagEpochs ? reader : laggingReaderOf(reader, version);
-    if (found !== undefined) return found;
+    const unreadCheckpoints = checkpointsAfter(view, cursorOn(view, reader)).filter(
+      ({ changes }) => changes > 0,
+    );
+    const laggingReader =
+      unreadCheckpoints.length >= maxLagEpochs ? reader : laggingReaderOf(reader, version);
+    if (laggingReader !== undefined) return laggingReader;
   }
   return undefined;
 }
@@ -133,17 +138,17 @@ export function laggingReaderOf(view: StoredView, version: Version): StoredView 
 /** Records that an actor has collected a barrier. Returns true if all of the barrier's views have now collected it. */
 export function collect(meta: MetaState, { actor, epoch, upload }: Collected, ctx: ActorContext): boolean {
   const pending = meta.jobOf(actor)?.pending ?? [];
-  const own = pending.find((each) => each.epoch === epoch);
-  if (own === undefined) return false;
-  pending[pending.indexOf(own)] = { ...own, collected: true, upload };
-  const shares = meta.sharesOf(own);
+  const pendingBarrier = pending.find((each) => each.epoch === epoch);
+  if (pendingBarrier === undefined) return false;
+  pending[pending.indexOf(pendingBarrier)] = { ...pendingBarrier, collected: true, upload };
+  const shares = meta.sharesOf(pendingBarrier);
   if (shares.some(({ share }) => !share.collected)) return false;
   ctx.trace({
     kind: 'stream.collected',
     stream: meta.stream,
     views: shares.map(({ view }) => view.name),
     epoch,
-    checkpoint: own.checkpoint,
+    checkpoint: pendingBarrier.checkpoint,
   });
   return true;
 }

@@ -69,8 +69,8 @@ export function truncated(version: Version, { spec, rules }: Env): Version {
       Math.max(cursorOn(view, reader), sharesEpochs(view, reader, version) ? 0 : olderThan(spec.retentionUs)),
     );
     const logFrom = Math.max(view.logFrom, Math.min(view.committed, ...pins));
-    const needed = Math.min(logFrom, slowest, olderThan(spec.timeTravelUs));
-    const first = history.findLastIndex(({ epoch, whole }) => whole && epoch <= needed);
+    const oldestNeededEpoch = Math.min(logFrom, slowest, olderThan(spec.timeTravelUs));
+    const first = history.findLastIndex(({ epoch, whole }) => whole && epoch <= oldestNeededEpoch);
     return logFrom === view.logFrom && first <= 0
       ? view
       : { ...view, logFrom, history: history.slice(Math.max(0, first)) };

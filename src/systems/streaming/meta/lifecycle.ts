@@ -179,11 +179,11 @@ function merge(meta: MetaState, view: StoredView, group: readonly StoredView[], 
     );
   const hasNoBarrierInFlight =
     upstreams.length === 0 || [view, ...upstreams].every((each) => meta.job(each).pending.length === 0);
-  const about = { stream: meta.stream, view: view.name };
+  const eventFields = { stream: meta.stream, view: view.name };
   if (ready && hasNoBarrierInFlight && isFullyCaughtUp(meta, view)) {
     job.joined = true;
     job.merging = false;
-    ctx.trace({ kind: 'stream.joined', ...about, epoch: view.committed });
+    ctx.trace({ kind: 'stream.joined', ...eventFields, epoch: view.committed });
     for (const upstream of upstreams) connect(meta, upstream, ctx);
     return;
   }
@@ -194,7 +194,7 @@ function merge(meta: MetaState, view: StoredView, group: readonly StoredView[], 
   );
   const merging = ready && epoch === other && (epoch > view.committed || isFullyCaughtUp(meta, view));
   if (merging && !job.merging)
-    ctx.trace({ kind: 'stream.merging', ...about, views: namesOf(upstreams), epoch });
+    ctx.trace({ kind: 'stream.merging', ...eventFields, views: namesOf(upstreams), epoch });
   ctx.sometimes('stream.barrier-waits-for-merge', merging && !job.merging);
   job.merging = merging;
 }

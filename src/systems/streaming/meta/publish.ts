@@ -33,29 +33,30 @@ export function publish(meta: MetaState, { version, shares }: Commit, ctx: Actor
     vacuum(stream, view, undefined, ctx);
   }
   for (const view of version.views) {
-    const former = before.views.find(({ id }) => id === view.id);
-    if (former === undefined) {
+    const previousView = before.views.find(({ id }) => id === view.id);
+    if (previousView === undefined) {
       meta.jobs.set(view.name, new Job());
       traceDefined(stream, view, ctx);
       continue;
     }
-    const about = { stream, view: view.name };
-    ctx.sometimes('stream.view-moved', former.node !== view.node);
-    if (former.node !== view.node)
+    const eventFields = { stream, view: view.name };
+    ctx.sometimes('stream.view-moved', previousView.node !== view.node);
+    if (previousView.node !== view.node)
       ctx.trace({
         kind: 'stream.moved',
-        ...about,
-        from: computeProcessOf(stream, former.node),
+        ...eventFields,
+        from: computeProcessOf(stream, previousView.node),
         to: computeProcessOf(stream, view.node),
       });
-    ctx.sometimes('stream.view-created', former.creating && !view.creating);
-    if (former.creating && !view.creating) ctx.trace({ kind: 'stream.created', ...about });
-    if (former.logFrom < view.logFrom) ctx.trace({ kind: 'stream.truncated', ...about, epoch: view.logFrom });
-    for (const upstream of view.lost.slice(former.lost.length))
-      ctx.trace({ kind: 'stream.log-lost', ...about, upstream });
-    ctx.sometimes('stream.log-lost', view.lost.length > former.lost.length);
+    ctx.sometimes('stream.view-created', previousView.creating && !view.creating);
+    if (previousView.creating && !view.creating) ctx.trace({ kind: 'stream.created', ...eventFields });
+    if (previousView.logFrom < view.logFrom)
+      ctx.trace({ kind: 'stream.truncated', ...eventFields, epoch: view.logFrom });
+    for (const upstream of view.lost.slice(previousView.lost.length))
+      ctx.trace({ kind: 'stream.log-lost', ...eventFields, upstream });
+    ctx.sometimes('stream.log-lost', view.lost.length > previousView.lost.length);
     if (dropped.length > 0) connect(meta, view, ctx);
-    vacuum(stream, former, view.history[0]?.path, ctx);
+    vacuum(stream, previousView, view.history[0]?.path, ctx);
   }
   const stuck = withDependents(namesOf(version.views.filter(({ lost }) => lost.length > 0)), version);
   const upToTs = version.views

@@ -85,13 +85,13 @@ export class MetaState {
   /** The graphs: groups of views that get their barriers together. */
   get graphs(): StoredView[][] {
     const { views, params } = this.version;
-    const alone = views.filter((view) => !this.job(view).joined);
+    const unjoinedViews = views.filter((view) => !this.job(view).joined);
     return [
       ...groupsOf(
-        views.filter((view) => !alone.includes(view)),
+        views.filter((view) => !unjoinedViews.includes(view)),
         params.scope,
       ),
-      ...alone.map((view) => [view]),
+      ...unjoinedViews.map((view) => [view]),
     ];
   }
 

@@ -22,7 +22,7 @@ export class JobPuller {
     /** The key that routes events and timers to this puller. */
     readonly key: string,
     private readonly changefeed: ChangefeedId,
-    private known: Catalogue,
+    private knownCatalogue: Catalogue,
   ) {
     // Jobs use a separate stream, so that rows blocked by a slow sink cannot delay the job that would release them.
     this.kv = new KvClient(key, ddlSubscriptionIdOf(changefeed), spanOfTable(DDL_JOB_TABLE_ID), 1 as Ts, {
@@ -36,7 +36,7 @@ export class JobPuller {
 
   /** The schema history, with every job up to `resolved`. */
   get catalogue(): Catalogue {
-    return this.known;
+    return this.knownCatalogue;
   }
 
   get resolved(): Ts {
@@ -59,14 +59,17 @@ export class JobPuller {
       const job = decodeJob(row.value);
       // Without R-DDL-BY-TS, a lower schema version is skipped as a duplicate, although jobs of different tables commit in any order
       // (tiflow#11714).
-      if (!ruleOn(rules, 'R-DDL-BY-TS') && this.known.jobs.some(({ version }) => version > job.version))
+      if (
+        !ruleOn(rules, 'R-DDL-BY-TS') &&
+        this.knownCatalogue.jobs.some(({ version }) => version > job.version)
+      )
         continue;
-      this.known = withCommittedJob(this.known, job, row.ts);
+      this.knownCatalogue = withCommittedJob(this.knownCatalogue, job, row.ts);
     }
   }
 
   clone(): JobPuller {
-    const copy = new JobPuller(this.key, this.changefeed, this.known);
+    const copy = new JobPuller(this.key, this.changefeed, this.knownCatalogue);
     copy.kv = this.kv.clone();
     copy.sorter = this.sorter.clone();
     return copy;

@@ -30,12 +30,12 @@ export function mount(
     !filterAccepts(filter, tableAt(catalogue, tableOfKey(row.key), row.ts - 1)?.name ?? '')
   )
     return null;
-  const found = withTableDefinition<MountedRow>(
+  const mountedRow = withTableDefinition<MountedRow>(
     row,
     catalogue,
     ruleOn(rules, 'R-MOUNT-AT-COMMIT') ? row.ts - 1 : TS_MAX,
   );
-  if (found?.table === undefined || ruleOn(rules, 'R-MOUNT-DEFAULT')) return found;
-  const columns = found.table.columns.map(({ id, name, type }) => ({ id, name, type }));
-  return { ...found, table: { ...found.table, columns } };
+  if (mountedRow?.table === undefined || ruleOn(rules, 'R-MOUNT-DEFAULT')) return mountedRow;
+  const columns = mountedRow.table.columns.map(({ id, name, type }) => ({ id, name, type }));
+  return { ...mountedRow, table: { ...mountedRow.table, columns } };
 }

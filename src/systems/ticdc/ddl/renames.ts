@@ -18,9 +18,11 @@ export function firstRefused(
 ): { readonly ts: Ts; readonly reason: ChangefeedStateReason } | null {
   for (const [i, { op, before, after, ts }] of jobs.entries()) {
     if (op !== 'renameTable' || before === null || after === null) continue;
-    const earlier = jobs.slice(0, i).find((job) => job.ts === ts && job.after?.id === before.id)?.before;
-    if (earlier && filterAccepts(filter, earlier.name))
-      return { ts, reason: ['feed.renamed-twice', earlier.name, ts] };
+    const originalTable = jobs
+      .slice(0, i)
+      .find((job) => job.ts === ts && job.after?.id === before.id)?.before;
+    if (originalTable && filterAccepts(filter, originalTable.name))
+      return { ts, reason: ['feed.renamed-twice', originalTable.name, ts] };
     const comesIn = !filterAccepts(filter, before.name) && filterAccepts(filter, after.name);
     if (comesIn && ruleOn(rules, 'R-FILTER-RENAME'))
       return { ts, reason: ['feed.renamed-in', before.name, after.name, ts] };

@@ -41,7 +41,7 @@ type Job =
 export class MetaLog {
   /** The contents of this owner's newest meta file, or null until it has written one. */
   private written: RedoMeta | null = null;
-  private wanted: RedoMeta;
+  private targetMeta: RedoMeta;
   /** The meta files of earlier owners that are still to be read, or null until they are listed. */
   private unread: readonly string[] | null = null;
   /** The files to delete, which this owner does only after it has written its own meta file. */
@@ -57,7 +57,7 @@ export class MetaLog {
     private readonly spec: RedoSpec,
     start: Ts,
   ) {
-    this.wanted = { checkpointTs: start, resolvedTs: start };
+    this.targetMeta = { checkpointTs: start, resolvedTs: start };
   }
 
   /** The resolved ts in this owner's newest meta file, or null before the first. No later row may go downstream. */
@@ -84,8 +84,9 @@ export class MetaLog {
    * files.
    */
   tick(checkpoint: Ts, resolved: Ts, context: CaptureContext): void {
-    this.wanted = mergeMeta(this.wanted, { checkpointTs: checkpoint, resolvedTs: resolved });
-    if (!ruleOn(context.env.rules, 'R-REDO-MONOTONE')) this.wanted = { ...this.wanted, resolvedTs: resolved };
+    this.targetMeta = mergeMeta(this.targetMeta, { checkpointTs: checkpoint, resolvedTs: resolved });
+    if (!ruleOn(context.env.rules, 'R-REDO-MONOTONE'))
+      this.targetMeta = { ...this.targetMeta, resolvedTs: resolved };
     // The owner keeps retrying. If the object store is unreachable for too long, the captures end the changefeed.
     if (!this.request.tick(context) && this.failure === null)
       this.begin(must(this.job, 'job under way'), context);
@@ -106,9 +107,9 @@ export class MetaLog {
   }
 
   clone(): MetaLog {
-    const copy = new MetaLog(this.changefeed, this.spec, this.wanted.checkpointTs);
+    const copy = new MetaLog(this.changefeed, this.spec, this.targetMeta.checkpointTs);
     copy.written = this.written;
-    copy.wanted = this.wanted;
+    copy.targetMeta = this.targetMeta;
     copy.unread = this.unread;
     copy.obsolete = this.obsolete;
     copy.newest = this.newest;
@@ -133,7 +134,7 @@ export class MetaLog {
     if (this.hasChanges() && (this.putAtUs < 0 || nowUs >= this.putAtUs + this.spec.metaFlushUs)) {
       this.putAtUs = nowUs;
       const path = metaFilePath(context.env.capture, this.changefeed, requestNumber(context));
-      return { do: 'put', path, meta: this.wanted };
+      return { do: 'put', path, meta: this.targetMeta };
     }
     const [obsolete] = this.obsolete;
     if (obsolete !== undefined) return { do: 'delete', path: obsolete };
@@ -141,11 +142,11 @@ export class MetaLog {
   }
 
   private hasChanges(): boolean {
-    const { written, wanted } = this;
+    const { written, targetMeta } = this;
     return (
       written === null ||
-      wanted.checkpointTs > written.checkpointTs ||
-      wanted.resolvedTs !== written.resolvedTs
+      targetMeta.checkpointTs > written.checkpointTs ||
+      targetMeta.resolvedTs !== written.resolvedTs
     );
   }
 
@@ -182,7 +183,7 @@ export class MetaLog {
         // The file is gone because its owner is still alive and has replaced it, so list the folder again.
         if (body === null) this.unread = null;
         else {
-          this.wanted = mergeMeta(this.wanted, readMeta(body));
+          this.targetMeta = mergeMeta(this.targetMeta, readMeta(body));
           this.unread = (this.unread ?? []).slice(1);
           this.obsolete = [...this.obsolete, job.path];
         }
@@ -208,8 +209,8 @@ export class MetaLog {
       this.obsolete = [];
       return;
     }
-    const needed = ruleOn(rules, 'R-REDO-KEEP') ? written.checkpointTs : written.resolvedTs;
-    const old = paths.filter((path) => (maxCommitTsOfFile(path) ?? Infinity) < needed);
+    const keepFromTs = ruleOn(rules, 'R-REDO-KEEP') ? written.checkpointTs : written.resolvedTs;
+    const old = paths.filter((path) => (maxCommitTsOfFile(path) ?? Infinity) < keepFromTs);
     this.obsolete = [...this.obsolete, ...old];
   }
 }

@@ -31,7 +31,7 @@ export class RedoWriter {
   private bufferedBytes = 0;
   /** The files that the current flush still has to write. */
   private parts: readonly Part[] = [];
-  private covers: ReadonlyMap<string, Ts> | null = null;
+  private flushingTs: ReadonlyMap<string, Ts> | null = null;
   private coversBytes = 0;
   /** By table pipeline, the ts up to which all rows have been added. */
   private reachedTs = new Map<string, Ts>();
@@ -84,9 +84,9 @@ export class RedoWriter {
     if (!this.request.tick(context)) this.failure = this.request.failure;
     const nowUs = context.ctx.monotonicUs();
     if (this.flushedAtUs < 0) this.flushedAtUs = nowUs;
-    if (this.covers !== null || nowUs < this.flushedAtUs + this.spec.flushUs) return;
+    if (this.flushingTs !== null || nowUs < this.flushedAtUs + this.spec.flushUs) return;
     this.flushedAtUs = nowUs;
-    this.covers = new Map(this.reachedTs);
+    this.flushingTs = new Map(this.reachedTs);
     this.coversBytes = this.bufferedBytes;
     this.parts = this.divide(this.rows);
     this.rows = [];
@@ -111,7 +111,7 @@ export class RedoWriter {
     copy.rows = this.rows.slice();
     copy.bufferedBytes = this.bufferedBytes;
     copy.parts = this.parts;
-    copy.covers = this.covers;
+    copy.flushingTs = this.flushingTs;
     copy.coversBytes = this.coversBytes;
     copy.reachedTs = new Map(this.reachedTs);
     copy.durableTs = new Map(this.durableTs);
@@ -161,8 +161,9 @@ export class RedoWriter {
 
   private onFlushed(): void {
     // Skip tables that were removed during the flush.
-    for (const [table, ts] of this.covers ?? []) if (this.reachedTs.has(table)) this.durableTs.set(table, ts);
-    this.covers = null;
+    for (const [table, ts] of this.flushingTs ?? [])
+      if (this.reachedTs.has(table)) this.durableTs.set(table, ts);
+    this.flushingTs = null;
     this.bufferedBytes -= this.coversBytes;
     this.coversBytes = 0;
   }

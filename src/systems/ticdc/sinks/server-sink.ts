@@ -23,7 +23,7 @@ export abstract class ServerSink implements SpanSink {
   protected inFlightRows: readonly MountedRow[] = [];
   protected request: ServerRequest;
   protected closed = false;
-  private marked: Ts;
+  private markedTs: Ts;
   private error: SinkError | null = null;
   private rebuiltAtUs = 0;
   private bufferedBytes = 0;
@@ -33,7 +33,7 @@ export abstract class ServerSink implements SpanSink {
     private readonly startTs: Ts,
     private readonly server: ProcessId,
   ) {
-    this.marked = startTs;
+    this.markedTs = startTs;
     this.request = new ServerRequest(server);
   }
 
@@ -76,9 +76,9 @@ export abstract class ServerSink implements SpanSink {
   }
 
   checkpoint(context: CaptureContext): Ts {
-    if (!ruleOn(context.env.rules, R_CKPT_AFTER_FLUSH)) return this.marked;
+    if (!ruleOn(context.env.rules, R_CKPT_AFTER_FLUSH)) return this.markedTs;
     const first = this.inFlightRows[0] ?? this.rows[0];
-    return first === undefined ? this.marked : (Math.min(this.marked, first.ts - 1) as Ts);
+    return first === undefined ? this.markedTs : (Math.min(this.markedTs, first.ts - 1) as Ts);
   }
 
   enqueue(row: MountedRow): void {
@@ -88,7 +88,7 @@ export abstract class ServerSink implements SpanSink {
   }
 
   mark(ts: Ts, context: CaptureContext): void {
-    this.marked = ts;
+    this.markedTs = ts;
     this.maybeWrite(context);
   }
 
@@ -123,7 +123,7 @@ export abstract class ServerSink implements SpanSink {
     copy.inFlightRows = this.inFlightRows;
     copy.request = this.request.clone();
     copy.closed = this.closed;
-    copy.marked = this.marked;
+    copy.markedTs = this.markedTs;
     copy.error = this.error;
     copy.rebuiltAtUs = this.rebuiltAtUs;
     copy.bufferedBytes = this.bufferedBytes;

@@ -77,7 +77,7 @@ export function onStatus(
   if (primary === null || !primary.asyncCommit || !isTtlExpired(primary.startTs, primary.ttlMs, nowTs))
     return null;
   const { secondaries, startTs, minCommitTs } = primary;
-  const asked: LockResolution = {
+  const nextResolution: LockResolution = {
     ...resolution,
     phase: 'secondaries',
     lock: { ...primary, key: resolution.lock.key },
@@ -85,12 +85,12 @@ export function onStatus(
     locked: 0,
     commitTs: minCommitTs,
   };
-  if (secondaries.length === 0) return decide(asked);
+  if (secondaries.length === 0) return decide(nextResolution);
   const requests = secondaries.map((key): KeyRequest => ({
     key,
     body: { kind: 'kv.check-secondary-locks', keys: [key], startTs },
   }));
-  return { resolution: asked, requests };
+  return { resolution: nextResolution, requests };
 }
 
 export function onSecondary(before: LockResolution, answer: KvCheckSecondaryLocksResponse): Step {

@@ -45,13 +45,13 @@ export function onLocked(
   const before = workOf(caller);
   const { startTs, forUpdateTs = startTs } = before;
   const keys = must(before.items[index], 'batch').writes.map(({ key }) => key);
-  const found = new Map(keys.map((key, i) => [key, read[i] ?? null]));
+  const valuesByKey = new Map(keys.map((key, i) => [key, read[i] ?? null]));
   const { reads } = host.planOf(caller);
-  const values = before.values.map((known, i) => found.get(reads[i] ?? '') ?? known);
+  const values = before.values.map((knownValue, i) => valuesByKey.get(reads[i] ?? '') ?? knownValue);
   const mutations =
     lockTs === undefined
       ? before.mutations
-      : before.mutations.map((each) => (found.has(each.key) ? { ...each, lockTs } : each));
+      : before.mutations.map((each) => (valuesByKey.has(each.key) ? { ...each, lockTs } : each));
   const work = withItem({ ...before, values, mutations, locks: 'pessimistic' }, index, {
     state: 'done',
     resolution: null,
@@ -69,9 +69,9 @@ export function onLocked(
 /** Handles a write conflict: gets a new for-update ts, to repeat the statement for the keys that are not locked yet. */
 export function onLockConflict(caller: TxnCaller, host: TxnHost, ctx: ActorContext): void {
   const work = workOf(caller);
-  const lacking = work.items.flatMap(({ state, writes }) => (state === 'done' ? [] : writes));
+  const unfinishedWrites = work.items.flatMap(({ state, writes }) => (state === 'done' ? [] : writes));
   host.cancel(caller);
-  const queue = [...lacking, ...work.queue];
+  const queue = [...unfinishedWrites, ...work.queue];
   caller.work = {
     ...work,
     phase: 'for-update-ts',

@@ -257,8 +257,8 @@ function onPrewritten(
     endInOnePhase(caller, commitTs, host, ctx);
     return;
   }
-  const known = { ...before, commitTs, minCommitTs: maxTs(before.minCommitTs, response.minCommitTs) };
-  const work = withItem(known, index, { state: 'done', resolution: null });
+  const updatedWork = { ...before, commitTs, minCommitTs: maxTs(before.minCommitTs, response.minCommitTs) };
+  const work = withItem(updatedWork, index, { state: 'done', resolution: null });
   caller.work = work;
   if (!allDone(work)) {
     sendBatches(caller, host, ctx);
@@ -365,8 +365,8 @@ function onKeyError(
     return;
   }
   // These errors are retried: the next attempt reads the other transaction's write, and so also sees a key that already exists.
-  const again = ['WriteConflict', 'AlreadyExist', 'PessimisticLockNotFound'].includes(error.type);
-  rollback(caller, ['failure.error', error.type], again, host, ctx);
+  const isRetryable = ['WriteConflict', 'AlreadyExist', 'PessimisticLockNotFound'].includes(error.type);
+  rollback(caller, ['failure.error', error.type], isRetryable, host, ctx);
 }
 
 function rollback(
@@ -421,15 +421,15 @@ function giveUp(caller: TxnCaller, error: ClientFailure, host: TxnHost, ctx: Act
   const { asyncCommit, onePc } = work.options;
   const mayBeOnePc = onePc && work.locks === 'prewritten';
   const mayHaveCommitted = phase === 'commit' || (phase === 'prewrite' && asyncCommit) || mayBeOnePc;
-  const how = mayHaveCommitted && caller.undetermined ? 'unknown' : 'failed';
-  ctx.sometimes('txn.outcome-unknown', how === 'unknown');
-  host.trace(caller, { type: how === 'unknown' ? 'unknown' : 'aborted', startTs, error }, ctx);
+  const ending = mayHaveCommitted && caller.undetermined ? 'unknown' : 'failed';
+  ctx.sometimes('txn.outcome-unknown', ending === 'unknown');
+  host.trace(caller, { type: ending === 'unknown' ? 'unknown' : 'aborted', startTs, error }, ctx);
   // Roll back in the background, or the locks would block others and hold back the resolved ts until they expire (client-go:
   // txnkv/transaction/2pc.go, cleanup).
   const mayHoldLocks = work.mutations.length > 0 && (work.locks !== 'none' || work.forUpdateTs !== undefined);
-  const cleaner = how === 'failed' && mayHoldLocks ? host.background(caller, ctx) : null;
+  const cleaner = ending === 'failed' && mayHoldLocks ? host.background(caller, ctx) : null;
   if (cleaner !== null) beginPhase(cleaner, 'cleanup', host, ctx);
-  host.end(caller, how, ctx);
+  host.end(caller, ending, ctx);
 }
 
 /** Takes the next step for a blocked key: retries it, gives up, or keeps waiting. */

@@ -122,10 +122,12 @@ export function allDone(work: TxnWork): boolean {
 /** Returns the locks that a caller waits for, or none if it is not running a transaction. */
 export function awaitedLocks(work: Partial<TxnWork> | null): AwaitedReply[] {
   const items = work?.startTs === undefined ? [] : (work.items ?? []);
-  const met = items.flatMap(({ state, resolution }): AwaitedReply[] =>
+  const lockWaits = items.flatMap(({ state, resolution }): AwaitedReply[] =>
     resolution === null || (state !== 'asleep' && state !== 'blocked')
       ? []
       : [{ on: 'lock', key: resolution.lock.key, startTs: resolution.lock.startTs }],
   );
-  return work?.phase === 'lock' ? [...met, { on: 'grant', startTs: work.startTs ?? TS_ZERO }] : met;
+  return work?.phase === 'lock'
+    ? [...lockWaits, { on: 'grant', startTs: work.startTs ?? TS_ZERO }]
+    : lockWaits;
 }

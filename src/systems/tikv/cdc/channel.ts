@@ -61,8 +61,8 @@ export class Channels {
     if (channel === undefined) {
       // The name of a stream of schema changes itself contains a slash.
       const [to = '', ...rest] = stream.split('/');
-      const own = rest.length === 0 ? undefined : rest.join('/');
-      channel = { to, own, credit: this.config.streamWindowBytes, bytes: 0, messages: [] };
+      const streamName = rest.length === 0 ? undefined : rest.join('/');
+      channel = { to, own: streamName, credit: this.config.streamWindowBytes, bytes: 0, messages: [] };
       this.byStream.set(stream, channel);
     }
     const { to, own } = channel;

@@ -63,15 +63,17 @@ function broadcast(c: CdcState, delegate: Delegate, rows: readonly CdcRow[], ctx
   if (rows.length === 0) return;
   for (const downstream of delegate.downstreams) {
     if (downstream.state === 'uninitialized') continue;
-    const whole = downstream.range.startKey === '' && downstream.range.endKey === '';
-    const mine = whole ? rows : rows.filter((row) => rangeContains(downstream.range, encodeRawKey(row.key)));
-    if (mine.length === 0) continue;
+    const isFullRange = downstream.range.startKey === '' && downstream.range.endKey === '';
+    const rowsInRange = isFullRange
+      ? rows
+      : rows.filter((row) => rangeContains(downstream.range, encodeRawKey(row.key)));
+    if (rowsInRange.length === 0) continue;
     // Applied rows cannot wait for room, so the Region's subscriptions end, and the Region is scanned again later.
-    if (c.channels.isCongested(rowBytes(mine))) {
+    if (c.channels.isCongested(rowBytes(rowsInRange))) {
       endRegion(c, delegate.region, delegate.observeId, { type: 'Congested' }, ctx);
       return;
     }
-    sendRows(c, downstream, delegate.region, mine, 'delta', ctx);
+    sendRows(c, downstream, delegate.region, rowsInRange, 'delta', ctx);
   }
 }
 

@@ -66,8 +66,8 @@ function drop(c: CdcState, region: RegionId, matching: (downstream: Downstream) 
   delegate.downstreams = delegate.downstreams.filter((d) => !leaving.includes(d));
   const last = delegate.downstreams.length === 0;
   if (last) c.delegates.delete(region);
-  const early = leaving.some((d) => d.state !== 'normal');
-  if (!last && (c.rules.keepObserving || !early)) return;
+  const hasUnreadyLeaver = leaving.some((d) => d.state !== 'normal');
+  if (!last && (c.rules.keepObserving || !hasUnreadyLeaver)) return;
   delegate.observing = false;
   const peer = c.s.peers.get(region);
   if (peer !== undefined && peer.observeId === delegate.observeId) peer.observeId = 0;

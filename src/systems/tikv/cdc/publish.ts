@@ -51,10 +51,10 @@ export function withoutPendingTasks(
   regions: readonly RegionId[],
   n: number,
 ): readonly RegionId[] {
-  const held = new Set<RegionId>();
+  const heldRegions = new Set<RegionId>();
   for (const [task, region] of c.waiting) {
     if (task > n) break;
-    held.add(region);
+    heldRegions.add(region);
   }
-  return held.size === 0 ? regions : regions.filter((region) => !held.has(region));
+  return heldRegions.size === 0 ? regions : regions.filter((region) => !heldRegions.has(region));
 }

@@ -89,12 +89,12 @@ export function hasCommits({
   readonly snapshot: KvSnapshot;
   readonly range: KeyRange;
 }): boolean {
-  let found = false;
+  let hasWriteRecord = false;
   snapshot.scanCf('write', range.startKey, range.endKey, () => {
-    found = true;
+    hasWriteRecord = true;
     return false;
   });
-  return found;
+  return hasWriteRecord;
 }
 
 /** Returns a Region's locks in the snapshot, and their PREWRITE rows. These transactions began to commit before observation started. */

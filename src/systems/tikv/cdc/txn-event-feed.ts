@@ -19,8 +19,9 @@ export function sendLocks(c: CdcState, scan: Scan, ctx: ActorContext): void {
     delegate.locks.prepare(c.rules.scanLocks ? locks : [], ctx.monotonicUs());
   }
   ctx.sometimes('cdc.scan-finds-lock', locks.length > 0, scan.region);
-  const mine = rowsForDownstream(rows, scan.downstream);
-  if (c.rules.scanLocks && mine.length > 0) sendTxnRows(c, scan.downstream, scan.region, mine, 'scan', ctx);
+  const downstreamRows = rowsForDownstream(rows, scan.downstream);
+  if (c.rules.scanLocks && downstreamRows.length > 0)
+    sendTxnRows(c, scan.downstream, scan.region, downstreamRows, 'scan', ctx);
 }
 
 /** Sends applied transaction rows to all subscribers of the Region. */
@@ -33,13 +34,13 @@ export function broadcastTxns(
   if (txns.length === 0) return;
   for (const downstream of delegate.downstreams) {
     if (downstream.state === 'uninitialized') continue;
-    const mine = rowsForDownstream(txns, downstream);
-    if (mine.length === 0) continue;
-    if (c.channels.isCongested(txnBytes(mine))) {
+    const downstreamRows = rowsForDownstream(txns, downstream);
+    if (downstreamRows.length === 0) continue;
+    if (c.channels.isCongested(txnBytes(downstreamRows))) {
       endRegion(c, delegate.region, delegate.observeId, { type: 'Congested' }, ctx);
       return;
     }
-    sendTxnRows(c, downstream, delegate.region, mine, 'delta', ctx);
+    sendTxnRows(c, downstream, delegate.region, downstreamRows, 'delta', ctx);
   }
 }
 
@@ -48,7 +49,7 @@ export function rowsForDownstream(
   rows: readonly CdcTxnRow[],
   { range, filterLoop }: Downstream,
 ): readonly CdcTxnRow[] {
-  const own = filterLoop === true ? rows.filter(({ source }) => source === undefined) : rows;
-  if (range.startKey === '' && range.endKey === '') return own;
-  return own.filter((row) => rangeContains(range, encodeRawKey(row.key)));
+  const unloopedRows = filterLoop === true ? rows.filter(({ source }) => source === undefined) : rows;
+  if (range.startKey === '' && range.endKey === '') return unloopedRows;
+  return unloopedRows.filter((row) => rangeContains(range, encodeRawKey(row.key)));
 }

@@ -32,8 +32,8 @@ function keyOf({ what, region, asker }: QuorumRequest): string {
 }
 
 export function answerTo(s: Store, question: QuorumRequest): QuorumReply | undefined {
-  const given = s.answers.get(keyOf(question));
-  return given?.term === question.term ? given : undefined;
+  const reply = s.answers.get(keyOf(question));
+  return reply?.term === question.term ? reply : undefined;
 }
 
 export function noteAnswer(

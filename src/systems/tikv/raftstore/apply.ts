@@ -26,9 +26,9 @@ export function onApplyWork(s: Store, work: ApplyWork, ctx: ActorContext): void 
   const peer = s.peers.get(work.region);
   if (peer === undefined || peer.id !== work.peer) return;
   // Skip the entries that a snapshot has already covered.
-  const known = work.entries.findIndex((entry) => entry.index > peer.appliedIndex);
-  ctx.sometimes('raft.apply-overtaken-by-snapshot', known !== 0, peer.region.id);
-  const next = known === -1 ? work.entries.length : known;
+  const firstNewOffset = work.entries.findIndex((entry) => entry.index > peer.appliedIndex);
+  ctx.sometimes('raft.apply-overtaken-by-snapshot', firstNewOffset !== 0, peer.region.id);
+  const next = firstNewOffset === -1 ? work.entries.length : firstNewOffset;
   const task = { entries: work.entries, responses: work.responses, next };
   if (peer.awaitedSource === 0) runApply(s, peer, [task], ctx);
   else peer.applying = appendedTo(peer.applying, task);
@@ -185,15 +185,15 @@ function collectAnswers(peer: Peer, entry: Entry, error: RegionError | null, run
   let done = 0;
   for (const proposal of proposals) {
     if (proposal.term > entry.term || (proposal.term === entry.term && proposal.index > entry.index)) break;
-    const mine = proposal.term === entry.term && proposal.index === entry.index;
+    const isOwnEntry = proposal.term === entry.term && proposal.index === entry.index;
     // If a snapshot skipped a proposal's index, the peer cannot know which entry was committed there.
     const undetermined = proposal.index < entry.index;
     run.answers = appendedTo(run.answers, {
       proposal,
-      error: mine ? error : { type: 'StaleCommand', undetermined },
+      error: isOwnEntry ? error : { type: 'StaleCommand', undetermined },
     });
     done++;
-    if (mine) break;
+    if (isOwnEntry) break;
   }
   if (done > 0) peer.proposals = sliceOrSharedEmpty(proposals, done);
 }

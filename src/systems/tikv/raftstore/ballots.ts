@@ -26,8 +26,8 @@ export function openBallot(peer: Peer, messages: readonly RaftMessage[], ctx: Ac
   const request = messages.findLast(asksForVote);
   const sinceUs = ctx.monotonicUs();
   if (request === undefined || isBootstrapElection(request.term, sinceUs)) return;
-  const what = request.type === 'MsgVote' ? 'vote' : 'pre-vote';
-  peer.ballot = { what, term: request.term, sinceUs, ended: null, counted: [] };
+  const voteKind = request.type === 'MsgVote' ? 'vote' : 'pre-vote';
+  peer.ballot = { what: voteKind, term: request.term, sinceUs, ended: null, counted: [] };
 }
 
 /** Ends the ballot when the peer becomes leader or follower. A successful pre-vote is not ended: the vote's ballot replaces it. */

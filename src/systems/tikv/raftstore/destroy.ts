@@ -49,10 +49,10 @@ export function destroyPeer(
   s.dirty = s.dirty.filter((id) => id !== region);
   s.pendingMerges.delete(region);
   s.pendingConfChanges.delete(region);
-  const known = s.tombstones.get(region);
+  const oldTombstone = s.tombstones.get(region);
   s.tombstones.set(region, {
-    peer: Math.max(peer.id, known?.peer ?? 0),
-    merged: why === 'merged' || (known?.merged ?? false),
+    peer: Math.max(peer.id, oldTombstone?.peer ?? 0),
+    merged: why === 'merged' || (oldTombstone?.merged ?? false),
     ...(why === 'merged' ? { last: peer.region, target: peer.mergeState?.target } : {}),
   });
   if (why === 'removed' && peer.initialized) clearUnowned(s, peer.region);

@@ -44,8 +44,8 @@ function incomplete(peer: Peer, after: Region): OperatorStepFailure | null {
       .filter(({ role }) => roles.includes(role))
       .map(({ id }) => peer.raft.matchOf(id))
       .sort((a, b) => b - a);
-    const agreed = matches[Math.floor(matches.length / 2)] ?? 0;
-    if (agreed + 1 < peer.raft.firstIndex) return ['cancel.voters-need-snapshot'];
+    const quorumIndex = matches[Math.floor(matches.length / 2)] ?? 0;
+    if (quorumIndex + 1 < peer.raft.firstIndex) return ['cancel.voters-need-snapshot'];
   }
   return null;
 }

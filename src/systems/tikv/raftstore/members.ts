@@ -39,9 +39,9 @@ export function tryPendingConfChanges(s: Store, ctx: ActorContext): void {
     }
     const command = commandOfStep(peer.region, pending.step);
     const invalidReason = refusal(peer, command);
-    const waits = invalidReason ?? obstacleNow(s, peer, command);
-    const refused = invalidReason ?? (waits === null ? unsafe(s, peer, command, ctx) : null);
-    const obstacle = refused ?? waits;
+    const waitReason = invalidReason ?? obstacleNow(s, peer, command);
+    const refused = invalidReason ?? (waitReason === null ? unsafe(s, peer, command, ctx) : null);
+    const obstacle = refused ?? waitReason;
     if (obstacle === null && proposeChange(s, peer, command, ctx)) {
       s.pendingConfChanges.delete(region);
     } else if (refused !== null || ctx.monotonicUs() >= pending.untilUs) {
@@ -110,8 +110,8 @@ function obstacleNow(s: Store, peer: Peer, command: ChangePeersCommand): Operato
   if (peer.raft.leadTransferee !== 0) return ['cancel.transferring'];
   if (peer.raft.confChangePending || peer.raft.isForced) return ['cancel.peers-changing'];
   if (s.pendingMerges.has(peer.region.id)) return ['cancel.merging'];
-  const late = command.changes.find((c) => c.change === 'promote' && lagging(s, peer, c.peer));
-  return late === undefined ? null : ['cancel.not-caught-up', late.peer];
+  const laggingPromotion = command.changes.find((c) => c.change === 'promote' && lagging(s, peer, c.peer));
+  return laggingPromotion === undefined ? null : ['cancel.not-caught-up', laggingPromotion.peer];
 }
 
 export function proposeChange(s: Store, peer: Peer, command: ChangePeersCommand, ctx: ActorContext): boolean {
@@ -183,8 +183,8 @@ export function applyChangePeers(
   }
   peer.storage.setConfState(state);
   ctx.sometimes('raft.joint-state-entered', peer.isLeader && command.mode === 'enter-joint', peer.region.id);
-  const gone = before.peers.filter((old) => peer.peerById(old.id) === null);
-  for (const { id, storeId } of gone) peer.removed = appendedTo(peer.removed, { id, store: storeId });
+  const removedPeers = before.peers.filter((old) => peer.peerById(old.id) === null);
+  for (const { id, storeId } of removedPeers) peer.removed = appendedTo(peer.removed, { id, store: storeId });
   announceRegion(s, peer, 'conf-change', index, ctx);
   if (peer.peerById(peer.id) === null) {
     destroyPeer(s, peer, ['gone.no-member'], ctx, 'removed');

@@ -51,16 +51,16 @@ function forget(peer: Peer, key: string): void {
 /** Moves in-memory locks to the new Regions of a split. `parent` already has its new range. Locks that no child takes are lost. */
 export function splitLocks(s: Store, parent: Peer, children: readonly Peer[], ctx: ActorContext): void {
   const leaving = [...(parent.memoryLocks ?? [])].filter(([key]) => !rangeContains(parent.region, key));
-  let lost = leaving.length;
+  let lostCount = leaving.length;
   for (const [key] of leaving) forget(parent, key);
   for (const child of s.rules.locksSplit ? children : []) {
-    const own = leaving.filter(([key]) => rangeContains(child.region, key));
-    if (own.length === 0) continue;
-    child.memoryLocks = new Map(own);
-    lost -= own.length;
-    traceMoved(s, child, 'split', own.length, ctx);
+    const childLocks = leaving.filter(([key]) => rangeContains(child.region, key));
+    if (childLocks.length === 0) continue;
+    child.memoryLocks = new Map(childLocks);
+    lostCount -= childLocks.length;
+    traceMoved(s, child, 'split', childLocks.length, ctx);
   }
-  if (lost > 0) ctx.trace(lossOf(s, parent, lost));
+  if (lostCount > 0) ctx.trace(lossOf(s, parent, lostCount));
 }
 
 /**

@@ -122,8 +122,8 @@ function askSplit(
   const { startKey, endKey } = peer.region;
   const inside = splitKeys.every((key) => key > startKey && (endKey === '' || key < endKey));
   if (splitKeys.length === 0 || !inside) {
-    const why = splitKeys.length === 0 ? 'cancel.too-little-data' : 'cancel.key-outside';
-    failOperator(s, operator, peer.region.id, [why], ctx);
+    const reason = splitKeys.length === 0 ? 'cancel.too-little-data' : 'cancel.key-outside';
+    failOperator(s, operator, peer.region.id, [reason], ctx);
     return;
   }
   const id = s.nextId++;
@@ -143,14 +143,14 @@ function askSplit(
  */
 function middleKey(s: Store, peer: Peer): string[] {
   const half = Math.floor(peer.keys / 2);
-  let seen = 0;
+  let scannedCount = 0;
   let first = '';
   let middle = '';
   s.engine.scanVersions(peer.region, (versionedKey) => {
     const key = stripTs(versionedKey);
     if (first === '') first = key;
     if (key !== first) middle = key;
-    return ++seen <= half || middle === '';
+    return ++scannedCount <= half || middle === '';
   });
   return middle === '' ? [] : [middle];
 }

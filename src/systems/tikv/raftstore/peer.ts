@@ -234,7 +234,7 @@ export class Peer {
   /** The read index request in flight that renews an idle leader's lease, or null. */
   renewal: { readonly context: string; readonly startedUs: number } | null = null;
   /** The Region and the version of the zone table with which this leader last assigned zones in its Raft node. */
-  zonesSent: { readonly region: Region; readonly edition: number } | null = null;
+  zonesSent: { readonly region: Region; readonly zonesVersion: number } | null = null;
   /** This peer's own zone table, used if the store does not keep one for all peers. Replaced, never changed in place. */
   zones: ZoneTable | null = null;
   /** The time at which this peer last forwarded its leader's entries (monotonic µs), or 0 if it never has. */

@@ -77,9 +77,10 @@ export function renewIdleLease(s: Store, peer: Peer, ctx: ActorContext): void {
   const nowUs = ctx.monotonicUs();
   const neededUs = nowUs + Math.floor(leaderLeaseUs / 4);
   if (neededUs < peer.leaseUntilUs || peer.mergeState !== null || !peer.raft.committedInTerm()) return;
-  const covers = (atUs: number | undefined): boolean => atUs !== undefined && atUs + leaderLeaseUs > neededUs;
-  if (covers(peer.renewal?.startedUs) || covers(peer.reads.at(-1)?.startedUs)) return;
-  if (covers(peer.leaseProposals.at(-1)?.atUs) || peer.raft.leadTransferee !== 0) return;
+  const leaseCovers = (atUs: number | undefined): boolean =>
+    atUs !== undefined && atUs + leaderLeaseUs > neededUs;
+  if (leaseCovers(peer.renewal?.startedUs) || leaseCovers(peer.reads.at(-1)?.startedUs)) return;
+  if (leaseCovers(peer.leaseProposals.at(-1)?.atUs) || peer.raft.leadTransferee !== 0) return;
   if (unappliedRangeChanges(peer).length > 0) return;
   const context = `${s.nextId++}`;
   peer.renewal = { context, startedUs: nowUs };

@@ -36,9 +36,9 @@ export function assignZones(s: Store, peer: Peer): void {
   const zones = s.options.config.replication.zonesIn === 'store' ? s.zones : peer.zones;
   if (zones === null) return;
   const { version } = zones;
-  if (raft.role !== 'leader' || (zonesSent?.region === region && zonesSent.edition === version)) return;
+  if (raft.role !== 'leader' || (zonesSent?.region === region && zonesSent.zonesVersion === version)) return;
   for (const { id, storeId } of region.peers) raft.assignZone(id, zones.zoneOf(storeId));
-  peer.zonesSent = { region, edition: version };
+  peer.zonesSent = { region, zonesVersion: version };
 }
 
 /**
@@ -63,8 +63,8 @@ export function onLogRead(s: Store, { region, peer: id, fetch }: LogRead, ctx: A
     s.meter.countAction(fetch.relay.term === raft.term ? 'disk-read' : 'late-read');
     if (s.options.config.replication.logReads === 'used') raft.relayFetched(fetch);
   } else {
-    const there = fetch.low >= storage.firstIndex() && fetch.high <= storage.lastIndex() + 1;
-    raft.entriesFetched(fetch.to, there ? storage.slice(fetch.low, fetch.high, fetch.maxBytes) : null);
+    const isInStorage = fetch.low >= storage.firstIndex() && fetch.high <= storage.lastIndex() + 1;
+    raft.entriesFetched(fetch.to, isInStorage ? storage.slice(fetch.low, fetch.high, fetch.maxBytes) : null);
   }
   s.touch(peer, ctx);
 }

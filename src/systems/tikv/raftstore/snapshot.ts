@@ -110,9 +110,9 @@ export function installSnapshot(s: Store, peer: Peer, snapshot: Snapshot, ctx: A
 /** Deletes the peer's data outside its new range. That data now belongs to other Regions, which bring it in their own snapshots. */
 function clearOutside(s: Store, before: Region, after: Region): void {
   if (before.peers.length === 0) return;
-  const held = [...s.peers.values()].filter((p) => p.region.id !== after.id && p.initialized);
+  const otherPeers = [...s.peers.values()].filter((p) => p.region.id !== after.id && p.initialized);
   for (const part of outside(before, after)) {
-    if (held.some((p) => rangesOverlap(p.region, part))) continue;
+    if (otherPeers.some((p) => rangesOverlap(p.region, part))) continue;
     s.engine.clearRange(part);
   }
 }

@@ -78,18 +78,19 @@ export function campaignForChildren(s: Store, parent: Peer, ctx: ActorContext): 
 
 /** Creates this store's peer of a new Region. Returns null if that peer was already removed, or already initialized by a snapshot. */
 function createChild(s: Store, region: Region, ctx: ActorContext): Peer | null {
-  const mine = region.peers.find((p) => p.storeId === s.storeId);
+  const localPeer = region.peers.find((p) => p.storeId === s.storeId);
   const tombstone = s.tombstones.get(region.id);
   const existing = s.peers.get(region.id);
   if (existing?.initialized === true) return null;
-  const isTombstoned = tombstone !== undefined && (tombstone.merged || tombstone.peer >= (mine?.id ?? 0));
+  const isTombstoned =
+    tombstone !== undefined && (tombstone.merged || tombstone.peer >= (localPeer?.id ?? 0));
   // The new Region removed this store's peer before the split was applied here.
-  if (mine === undefined || isTombstoned || (existing !== undefined && existing.id > mine.id)) {
+  if (localPeer === undefined || isTombstoned || (existing !== undefined && existing.id > localPeer.id)) {
     clearUnowned(s, region);
     return null;
   }
   s.peers.delete(region.id);
-  const child = s.createPeer(region, mine.id);
+  const child = s.createPeer(region, localPeer.id);
   traceInitialState(s, child, ctx);
   return child;
 }

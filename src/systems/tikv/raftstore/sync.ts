@@ -45,8 +45,8 @@ export function onBecomeLeader(s: Store, peer: Peer, ctx: ActorContext): void {
   peer.reportedUs = nowUs;
   advanceClockForLeader(s, peer, s.rules.rmtLeader, ctx);
   // In this variant the flush made as a candidate counts for the whole term, although it came too early (migration#196).
-  const early = s.options.config.causalTs.flushOn === 'candidate';
-  requireFlush(s, peer, s.rules.flushLeader && !early, ctx);
+  const flushesAsCandidate = s.options.config.causalTs.flushOn === 'candidate';
+  requireFlush(s, peer, s.rules.flushLeader && !flushesAsCandidate, ctx);
 }
 
 /** Flushes the timestamp cache when a peer becomes a candidate, if so configured. TiKV did this for a while (tikv#12573). */

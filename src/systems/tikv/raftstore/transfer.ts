@@ -31,8 +31,8 @@ export function bestCandidate(
   ctx: ActorContext,
 ): StoreId | undefined {
   const others = peer.region.peers.filter(({ id, storeId }) => id !== peer.id && stores.includes(storeId));
-  const least = Math.min(...others.map(({ id }) => lagOf(peer, id)));
-  const best = others.filter(({ id }) => lagOf(peer, id) === least);
+  const minLag = Math.min(...others.map(({ id }) => lagOf(peer, id)));
+  const best = others.filter(({ id }) => lagOf(peer, id) === minLag);
   return best[best.length > 1 ? ctx.rng('transfer').below(best.length) : 0]?.storeId;
 }
 
@@ -97,31 +97,32 @@ export function onPreTransfer(s: Store, message: PreTransfer, ctx: ActorContext)
   if (peer === undefined || peer.id !== message.peer || !peer.initialized) return;
   const { store, term, index, mustApply } = message;
   peer.preTransfer = { store, term, index, mustApply };
-  const behind = message.index - peer.appliedIndex;
-  ctx.sometimes('raft.transfer-target-behind', tooFarBehind(s, behind), message.region);
-  if (tooFarBehind(s, behind))
-    ctx.trace({ kind: 'raft.transfer-deferred', region: message.region, store: s.storeId, behind });
+  const applyLag = message.index - peer.appliedIndex;
+  ctx.sometimes('raft.transfer-target-behind', tooFarBehind(s, applyLag), message.region);
+  if (tooFarBehind(s, applyLag))
+    ctx.trace({ kind: 'raft.transfer-deferred', region: message.region, store: s.storeId, behind: applyLag });
   answerPreTransfer(s, peer, ctx);
 }
 
 export function answerPreTransfer(s: Store, peer: Peer, ctx: ActorContext): void {
-  const asked = peer.preTransfer;
-  if (asked === null) return;
-  if (asked.term !== peer.raft.term) {
-    if (asked.term < peer.raft.term) peer.preTransfer = null;
+  const preTransfer = peer.preTransfer;
+  if (preTransfer === null) return;
+  if (preTransfer.term !== peer.raft.term) {
+    if (preTransfer.term < peer.raft.term) peer.preTransfer = null;
     return;
   }
-  if (tooFarBehind(s, asked.index - peer.appliedIndex) || peer.appliedIndex < asked.mustApply) return;
+  if (tooFarBehind(s, preTransfer.index - peer.appliedIndex) || peer.appliedIndex < preTransfer.mustApply)
+    return;
   peer.preTransfer = null;
   const answer: PreTransferResponse = {
     kind: 'raft.pre-transfer-response',
     bytes: 48,
     region: peer.region.id,
     peer: peer.id,
-    term: asked.term,
+    term: preTransfer.term,
     applied: peer.appliedIndex,
   };
-  ctx.send(s.processOf(asked.store), answer);
+  ctx.send(s.processOf(preTransfer.store), answer);
 }
 
 /** Handles the target's reply: makes the final checks, then starts Raft's leader transfer. */

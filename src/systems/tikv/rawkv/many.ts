@@ -77,10 +77,14 @@ export class MultiKeyReads {
     peer.readsServed++;
     const { request, call } = message;
     if (message.kind === 'raw.batch-get') {
-      const found = message.keys.map((key) => this.raw.read(peer, key, ctx));
+      const results = message.keys.map((key) => this.raw.read(peer, key, ctx));
       let bytes = ANSWER_BYTES;
-      for (const { value } of found) bytes += ANSWER_BYTES + simulatedSizeOf(value);
-      ctx.send(from, { kind: 'raw.batch-get-response', bytes, ...{ request, call, found, error: null } });
+      for (const { value } of results) bytes += ANSWER_BYTES + simulatedSizeOf(value);
+      ctx.send(from, {
+        kind: 'raw.batch-get-response',
+        bytes,
+        ...{ request, call, found: results, error: null },
+      });
       return;
     }
     const rows = this.scan(peer, message, ctx);

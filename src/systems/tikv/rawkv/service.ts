@@ -134,10 +134,10 @@ export class RawService {
     const dataTs = guardTs === null || !s.rules.secondTs ? guardTs : s.timestamps.getTs();
     if (guardTs === null || dataTs === null) return null;
     const region = peer.region.id;
-    const early = s.rules.lockBeforeTs;
-    if (early) this.lock(region, request, key, guardTs, dataTs, ctx);
+    const locksBeforeTs = s.rules.lockBeforeTs;
+    if (locksBeforeTs) this.lock(region, request, key, guardTs, dataTs, ctx);
     ctx.trace({ kind: 'raw.stamped', store: s.storeId, region, request, ts: dataTs });
-    return { dataTs, lateGuardTs: early ? TS_ZERO : guardTs };
+    return { dataTs, lateGuardTs: locksBeforeTs ? TS_ZERO : guardTs };
   }
 
   /** Queues a write for the storage layer's worker. `atomic` is the id of the atomic command that waits for it, or 0 for a plain write. */
@@ -225,11 +225,16 @@ export class RawService {
     }
     const peer = checked;
     const { version } = peer.region.epoch;
-    const then: RawContinuation = { type: 'get', caller: callerOf(from, message), key: message.key, version };
+    const continuation: RawContinuation = {
+      type: 'get',
+      caller: callerOf(from, message),
+      key: message.key,
+      version,
+    };
     if (leaseHolds(peer, ctx)) {
       traceLeaseRead(this.s, peer, ctx);
-      this.onReadReady(peer, then, ctx);
-    } else readIndex(this.s, peer, then, ctx);
+      this.onReadReady(peer, continuation, ctx);
+    } else readIndex(this.s, peer, continuation, ctx);
   }
 
   onReadReady(peer: Peer, then: RawContinuation, ctx: ActorContext): void {
@@ -263,10 +268,10 @@ export class RawService {
   read(peer: Peer, key: string, ctx: ActorContext): RawFound {
     const encoded = encodeRawKey(key);
     sampleRead(this.s, peer, encoded, ctx);
-    const found = this.s.engine.newest(encoded);
-    if (found === null) return NOT_FOUND;
-    const { ts } = found;
-    return { ts, value: this.unexpired(key, found, ctx) };
+    const newestVersion = this.s.engine.newest(encoded);
+    if (newestVersion === null) return NOT_FOUND;
+    const { ts } = newestVersion;
+    return { ts, value: this.unexpired(key, newestVersion, ctx) };
   }
 
   private unexpired(key: string, { ts, value, expireS }: Version, ctx: ActorContext): string | null {
@@ -285,8 +290,8 @@ export class RawService {
 
   /** Returns the key's current value, or null if it is absent or has expired. */
   liveValue(key: string, ctx: ActorContext): string | null {
-    const found = this.s.engine.newest(encodeRawKey(key));
-    return found === null ? null : this.unexpired(key, found, ctx);
+    const newestVersion = this.s.engine.newest(encodeRawKey(key));
+    return newestVersion === null ? null : this.unexpired(key, newestVersion, ctx);
   }
 
   /* ---- checks common to all requests --- ---------------------------------------------------------------------- */

@@ -82,11 +82,17 @@ export class ReadProgress {
       index <= peer.appliedIndex || !ruleOn(this.s.options.rules, 'R-SAFE-TS-INDEX');
     if (!progress.waiting.some(isDue)) return;
     const { id: region, epoch } = peer.region;
-    const taken = progress.waiting.findLast((pair) => isDue(pair) && pair.version >= epoch.version);
+    const newSafePair = progress.waiting.findLast((pair) => isDue(pair) && pair.version >= epoch.version);
     const waiting = progress.waiting.filter((pair) => !isDue(pair));
-    this.replicas.set(region, { ...progress, safe: taken ?? progress.safe, waiting });
-    if (taken === undefined) return;
-    ctx.trace({ kind: 'safe-ts.advanced', store: this.s.storeId, region, ts: taken.ts, index: taken.index });
+    this.replicas.set(region, { ...progress, safe: newSafePair ?? progress.safe, waiting });
+    if (newSafePair === undefined) return;
+    ctx.trace({
+      kind: 'safe-ts.advanced',
+      store: this.s.storeId,
+      region,
+      ts: newSafePair.ts,
+      index: newSafePair.index,
+    });
   }
 
   onMerged(target: Peer, source: Peer | undefined, ctx: ActorContext): void {
@@ -116,7 +122,7 @@ export class ReadProgress {
   }
 
   private of({ id, region }: Peer): Progress {
-    const known = this.replicas.get(region.id);
-    return known?.peer === id ? known : { peer: id, safe: null, waiting: [] };
+    const knownProgress = this.replicas.get(region.id);
+    return knownProgress?.peer === id ? knownProgress : { peer: id, safe: null, waiting: [] };
   }
 }

@@ -84,11 +84,12 @@ export class SafeTsResolver {
   }
 
   onTimer(timer: Timer, ctx: ActorContext): void {
-    const due = timer as RoundDue | TsoTimeout;
-    if (due.kind === 'safe-ts.tso-timeout') {
-      if (due.id === this.tsoCallId) this.begin(null, ctx);
-    } else if (due.kind === 'safe-ts.min-ts') {
-      if (due.lastDueUs === this.rounds.dueUs && this.tsoCallId === 0 && !this.rounds.isOpen) this.askPd(ctx);
+    const firedTimer = timer as RoundDue | TsoTimeout;
+    if (firedTimer.kind === 'safe-ts.tso-timeout') {
+      if (firedTimer.id === this.tsoCallId) this.begin(null, ctx);
+    } else if (firedTimer.kind === 'safe-ts.min-ts') {
+      if (firedTimer.lastDueUs === this.rounds.dueUs && this.tsoCallId === 0 && !this.rounds.isOpen)
+        this.askPd(ctx);
     } else this.publish(this.rounds.onTimeout(timer, ctx), ctx);
   }
 
@@ -160,19 +161,21 @@ export class SafeTsResolver {
   /** Returns the peer's lock tracker, or null unless the peer is the leader and has scanned its current range in its current term. */
   private locksOf(peer: Peer | undefined): LockTracker | null {
     if (peer?.isLeader !== true) return null;
-    const known = this.tracked.get(peer.region.id);
-    return known?.term === peer.raft.term && known.version === peer.region.epoch.version ? known.locks : null;
+    const tracked = this.tracked.get(peer.region.id);
+    return tracked?.term === peer.raft.term && tracked.version === peer.region.epoch.version
+      ? tracked.locks
+      : null;
   }
 
   private scan({ region, raft }: Peer, ctx: ActorContext): LockTracker {
-    const held: { key: string; lock: Lock }[] = [];
+    const heldLocks: { key: string; lock: Lock }[] = [];
     this.s.engine.scanCf('lock', region, (key, bytes) => {
       const lock = decodeLock(bytes);
-      if (changesKey(lock)) held.push({ key, lock });
+      if (changesKey(lock)) heldLocks.push({ key, lock });
       return true;
     });
     const locks = new LockTracker();
-    locks.prepare(ruleOn(this.s.options.rules, 'R-SAFE-TS-LOCKS') ? held : [], ctx.monotonicUs());
+    locks.prepare(ruleOn(this.s.options.rules, 'R-SAFE-TS-LOCKS') ? heldLocks : [], ctx.monotonicUs());
     this.tracked.set(region.id, { term: raft.term, version: region.epoch.version, locks });
     return locks;
   }

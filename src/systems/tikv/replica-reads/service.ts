@@ -108,9 +108,9 @@ export class ReplicaReads implements ReplicaObserver {
       .map((peer) => {
         const { region, isLeader, appliedIndex } = peer;
         const index = this.progress.awaitedIndex(peer);
-        const own = isLeader ? this.resolver.holdReason(peer, nowUs) : null;
+        const resolverReason = isLeader ? this.resolver.holdReason(peer, nowUs) : null;
         const heldBy: ResolvedTsHoldReason | null =
-          index === null ? own : ['held.index-not-applied', index, appliedIndex];
+          index === null ? resolverReason : ['held.index-not-applied', index, appliedIndex];
         return { region, isLeader, ts: this.progress.safeTs(peer), heldBy };
       });
   }

@@ -43,9 +43,9 @@ export class LockTracker {
   }
 
   track(key: string, startTs: Ts, nowUs: number): void {
-    const held = this.locks.get(key);
+    const trackedLock = this.locks.get(key);
     // A lock that is written again, with another ttl or min commit ts, is the same lock.
-    if (held?.startTs === startTs) return;
+    if (trackedLock?.startTs === startTs) return;
     this.note(key, { key, startTs, sinceUs: nowUs });
   }
 

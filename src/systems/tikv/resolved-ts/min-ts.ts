@@ -90,7 +90,7 @@ export function startRound(
   rules: RoundRules,
   ctx: ActorContext,
 ): Round {
-  const chosen = chooseCandidate(s, ts0, regions, rules);
+  const candidate = chooseCandidate(s, ts0, regions, rules);
   const confirmed: RegionId[] = [];
   const open = new Map<RegionId, readonly StoreId[]>();
   const perStore = new Map<StoreId, LeaderInfo[]>();
@@ -121,12 +121,12 @@ export function startRound(
       bytes: infos.reduce((bytes, { safe }) => bytes + (safe ? 48 : 32), 16),
       id,
       infos,
-      candidate: chosen.candidate,
+      candidate: candidate.candidate,
     };
     ctx.send(s.processOf(store), message);
   }
   const asked = [...perStore.keys()];
-  return { id, startedUs: ctx.monotonicUs(), ...chosen, open, confirmed, silent: asked, awaited: asked };
+  return { id, startedUs: ctx.monotonicUs(), ...candidate, open, confirmed, silent: asked, awaited: asked };
 }
 
 /** Returns the round after another store has confirmed the leadership of these Regions. */
@@ -134,9 +134,9 @@ export function acknowledge(s: Store, round: Round, store: StoreId, regions: rea
   const open = new Map(round.open);
   const confirmed = round.confirmed.slice();
   for (const region of regions) {
-    const agreed = open.get(region);
-    if (agreed === undefined || agreed.includes(store)) continue;
-    const now = [...agreed, store];
+    const agreedStores = open.get(region);
+    if (agreedStores === undefined || agreedStores.includes(store)) continue;
+    const now = [...agreedStores, store];
     const peer = s.peers.get(region);
     // In a joint state, the quorum needs a majority of both the old and the new voters.
     if (peer !== undefined && hasQuorum(peer.region, (p) => now.includes(p.storeId))) {

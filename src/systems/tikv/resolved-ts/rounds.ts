@@ -100,8 +100,9 @@ export class Rounds {
 
   /** Ends the open round if `timer` is its timeout, and returns its result. Otherwise returns null. */
   onTimeout(timer: Timer, ctx: ActorContext): Resolved | null {
-    const late = timer.kind === `${this.owner}.round-timeout` && this.open?.id === (timer as RoundTimeout).id;
-    return late ? this.finish(ctx) : null;
+    const isTimedOut =
+      timer.kind === `${this.owner}.round-timeout` && this.open?.id === (timer as RoundTimeout).id;
+    return isTimedOut ? this.finish(ctx) : null;
   }
 
   /** Starts a round, and returns its result if it ends at once. `ts0` is null if the store got no timestamp. */
@@ -155,10 +156,10 @@ export class Rounds {
     const { open } = this;
     const before = this.missingQuorums.get(region);
     if (open === null) return before;
-    const agreed = open.open.get(region);
-    if (agreed === undefined) return undefined;
+    const agreedStores = open.open.get(region);
+    if (agreedStores === undefined) return undefined;
     if (nowUs - open.startedUs < LONG_WAIT_US) return before;
-    return { sinceUs: before?.sinceUs ?? open.startedUs, agreed, silent: open.silent };
+    return { sinceUs: before?.sinceUs ?? open.startedUs, agreed: agreedStores, silent: open.silent };
   }
 
   /** Returns the stores whose reply to the open round is overdue. */
@@ -197,8 +198,8 @@ export class Rounds {
         { sinceUs: this.missingQuorums.get(region)?.sinceUs ?? startedUs, agreed, silent },
       ]),
     );
-    const late = this.owner === 'cdc' && this.s.options.config.cdc.checkLeader === 'beforeMinTs';
-    const { candidate, heldBy, unapplied } = late ? this.chooseLate(round.confirmed) : round;
+    const choosesLate = this.owner === 'cdc' && this.s.options.config.cdc.checkLeader === 'beforeMinTs';
+    const { candidate, heldBy, unapplied } = choosesLate ? this.chooseLate(round.confirmed) : round;
     this.last = {
       atUs: ctx.monotonicUs(),
       candidate,

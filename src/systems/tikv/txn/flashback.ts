@@ -79,9 +79,10 @@ function rewrite(
     const { encodedKey: key } = splitVersion(storageKey);
     if (key === last) return true;
     last = key;
-    const then = readAt(engine, key, message.version)?.value ?? null;
+    const oldValue = readAt(engine, key, message.version)?.value ?? null;
     const now = readAt(engine, key, TS_MAX)?.value ?? null;
-    if (then !== now && !isSyncpointKey(decodeRawKey(key))) steps.push(newVersion(key, then, message));
+    if (oldValue !== now && !isSyncpointKey(decodeRawKey(key)))
+      steps.push(newVersion(key, oldValue, message));
     return !isFull(steps.length);
   });
   return steps;

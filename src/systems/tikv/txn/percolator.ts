@@ -147,15 +147,18 @@ export class Actions {
     let minCommitTs: Ts = TS_ZERO;
     let commitTs: Ts | null = null;
     for (const mutation of message.mutations) {
-      const found = this.admit(message, mutation, maxReadTs);
-      if ('error' in found) {
-        if (found.error.type !== 'KeyIsLocked') return refusal(found.error);
-        blockingLocks.push(found.error.lock);
+      const admission = this.admit(message, mutation, maxReadTs);
+      if ('error' in admission) {
+        if (admission.error.type !== 'KeyIsLocked') return refusal(admission.error);
+        blockingLocks.push(admission.error.lock);
         continue;
       }
-      if ('commitTs' in found) commitTs = found.commitTs;
-      if ('key' in found) admitted.push(found);
-      minCommitTs = maxTs(minCommitTs, 'commitTs' in found ? found.commitTs : found.lock.minCommitTs);
+      if ('commitTs' in admission) commitTs = admission.commitTs;
+      if ('key' in admission) admitted.push(admission);
+      minCommitTs = maxTs(
+        minCommitTs,
+        'commitTs' in admission ? admission.commitTs : admission.lock.minCommitTs,
+      );
     }
     const [lock, ...others] = blockingLocks;
     if (lock !== undefined) return refusal({ type: 'KeyIsLocked', lock, others });
@@ -177,12 +180,12 @@ export class Actions {
   ): Admitted | { readonly lock: Lock } | { readonly commitTs: Ts } | { readonly error: KeyError } {
     const { startTs, forUpdateTs } = message;
     const key = encodeRawKey(mutation.key);
-    const held = this.lockOf(key);
-    const own = held?.startTs === startTs ? held : null;
-    if (own !== null && own.type !== 'pessimistic') return { lock: own };
-    if (this.isLockReacquired(own, mutation))
+    const heldLock = this.lockOf(key);
+    const ownLock = heldLock?.startTs === startTs ? heldLock : null;
+    if (ownLock !== null && ownLock.type !== 'pessimistic') return { lock: ownLock };
+    if (this.isLockReacquired(ownLock, mutation))
       return { error: { type: 'PessimisticLockNotFound', key: mutation.key } };
-    if (own === null) {
+    if (ownLock === null) {
       const outcome = outcomeOf(this.engine, key, startTs);
       // The transaction committed in one phase, or another client resolved its async commit. A newer lock must not make it look failed.
       if (outcome.type === 'committed') return outcome;
@@ -191,20 +194,22 @@ export class Actions {
       if (forUpdateTs !== undefined) {
         // The pessimistic lock was lost, and the key's for-update ts with it. So only a key unchanged since the start ts is safe.
         const hasNewerCommit = this.rules.lostLock && (newest?.commitTs ?? TS_ZERO) >= startTs;
-        if (held !== null || isRolledBack || hasNewerCommit)
+        if (heldLock !== null || isRolledBack || hasNewerCommit)
           return { error: { type: 'PessimisticLockNotFound', key: mutation.key } };
         this.isAmended = true;
       } else {
         const error =
-          held === null ? this.conflict(mutation, startTs, newest, isRolledBack) : keyIsLocked(key, held);
+          heldLock === null
+            ? this.conflict(mutation, startTs, newest, isRolledBack)
+            : keyIsLocked(key, heldLock);
         if (error !== null) return { error };
       }
     }
     if (mutation.op === 'insert' && exists(this.engine, key)) {
       return { error: { type: 'AlreadyExist', key: mutation.key } };
     }
-    const lock = this.prewriteLock(message, mutation, own, maxReadTs);
-    return { key, lock, value: mutation.value, wasLocked: own !== null };
+    const lock = this.prewriteLock(message, mutation, ownLock, maxReadTs);
+    return { key, lock, value: mutation.value, wasLocked: ownLock !== null };
   }
 
   /** True if the fair lock that the client knows of was lost, and a delayed copy of its request has locked a newer version. */
@@ -402,9 +407,9 @@ export class Actions {
       const pushed = callerStartTs !== TS_ZERO;
       return status({ lock: lockInfo(key, lock), action: pushed ? 'MinCommitTsPushed' : 'NoAction' });
     }
-    const later: Lock = { ...lock, minCommitTs: (callerStartTs + 1) as Ts };
-    this.put('lock', key, encodeLock(later));
-    return status({ lock: lockInfo(key, later), action: 'MinCommitTsPushed' });
+    const pushedLock: Lock = { ...lock, minCommitTs: (callerStartTs + 1) as Ts };
+    this.put('lock', key, encodeLock(pushedLock));
+    return status({ lock: lockInfo(key, pushedLock), action: 'MinCommitTsPushed' });
   }
 
   private checkSecondaryLocks(message: KvCheckSecondaryLocks): ResponseBody {
@@ -467,8 +472,8 @@ export class Actions {
 }
 
 function exists(engine: KvEngine, key: string): boolean {
-  const found = readAt(engine, key, TS_MAX);
-  return found !== null && found.value !== null;
+  const newestVersion = readAt(engine, key, TS_MAX);
+  return newestVersion !== null && newestVersion.value !== null;
 }
 
 type Status = Extract<ResponseBody, { kind: 'kv.check-txn-status-response' }>;

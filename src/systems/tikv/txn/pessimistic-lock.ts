@@ -30,15 +30,15 @@ export function acquire(
   let lockTs = message.forUpdateTs;
   for (const userKey of message.keys) {
     const key = encodeRawKey(userKey);
-    const held = lockOf(key);
-    if (held === null) {
+    const heldLock = lockOf(key);
+    if (heldLock === null) {
       const admitted = admit(message, userKey, engine, mustBeNewest);
       if (typeof admitted !== 'number') return refusal(admitted);
       lockTs = admitted;
       acquired.push({ key, lock: pessimisticLock(message, lockTs) });
-    } else if (held.startTs !== startTs) return refusal(keyIsLocked(key, held));
+    } else if (heldLock.startTs !== startTs) return refusal(keyIsLocked(key, heldLock));
     // The response to an earlier attempt may have been lost, so its conflict is reported again.
-    else if (isFair) lockTs = held.forUpdateTs ?? lockTs;
+    else if (isFair) lockTs = heldLock.forUpdateTs ?? lockTs;
     values.push(readAt(engine, key, lockTs)?.value ?? null);
   }
   return {

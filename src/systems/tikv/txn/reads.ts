@@ -109,10 +109,10 @@ export class TxnReads {
       this.refuse(from, message, null, keyIsLocked(key, lock), ctx);
       return;
     }
-    const found = readAt(s.engine, key, ts);
-    const value = found?.value ?? null;
+    const version = readAt(s.engine, key, ts);
+    const value = version?.value ?? null;
     const bytes = ANSWER_BYTES + simulatedSizeOf(value);
-    const commitTs = found?.commitTs ?? TS_ZERO;
+    const commitTs = version?.commitTs ?? TS_ZERO;
     answer(from, message, { bytes, value, commitTs, ...(message.mode && { way }) }, ctx);
   }
 

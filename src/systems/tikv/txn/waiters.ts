@@ -85,14 +85,14 @@ export class Waiters {
 
   /** Wakes the waiters for user keys whose locks were released and not handed over. */
   onReleased(keys: ReadonlySet<string>, ctx: ActorContext): void {
-    const taken = new Set<string>();
+    const takenKeys = new Set<string>();
     const reservedForFair = new Set<string>();
     for (const [id, { lock, message }] of this.queuedAt(keys)) {
       if (reservedForFair.has(lock.key)) continue;
       const timer: WaiterTimer = { kind: 'txn.wake', waiter: id };
-      if (taken.has(lock.key)) ctx.setTimer(WAKE_UP_DELAY_US, timer);
+      if (takenKeys.has(lock.key)) ctx.setTimer(WAKE_UP_DELAY_US, timer);
       else this.onTimer(timer, ctx);
-      taken.add(lock.key);
+      takenKeys.add(lock.key);
       if (message.isFair) reservedForFair.add(lock.key);
     }
   }
@@ -164,8 +164,8 @@ export class Waiters {
   }
 
   private trace({ message: { region, request, startTs }, lock }: Waiter, ctx: ActorContext): void {
-    const about = { store: this.s.storeId, region, request, key: lock.key };
-    ctx.trace({ kind: 'txn.waits', ...about, startTs, holderTs: lock.startTs });
+    const eventFields = { store: this.s.storeId, region, request, key: lock.key };
+    ctx.trace({ kind: 'txn.waits', ...eventFields, startTs, holderTs: lock.startTs });
   }
 
   private report(kind: KvDetect['kind'], { message, lock }: Waiter, ctx: ActorContext): void {

@@ -16,12 +16,14 @@ export function withKeysOfRegion(
 ): TxnCommandMessage {
   if (!('wholeRegion' in message)) return message;
   const { startTs } = message;
-  const found = [...(peer.memoryLocks ?? [])].flatMap(([key, lock]) => (lock.startTs === startTs ? key : []));
+  const lockedKeys = [...(peer.memoryLocks ?? [])].flatMap(([key, lock]) =>
+    lock.startTs === startTs ? key : [],
+  );
   engine.scanCf('lock', peer.region, (key, bytes) => {
-    if (decodeLock(bytes).startTs === startTs) found.push(key);
+    if (decodeLock(bytes).startTs === startTs) lockedKeys.push(key);
     return true;
   });
   // With few locks, only the named keys are resolved. In TiKV the lock carries this count, and the client makes the decision.
-  if (message.kind === 'kv.resolve-lock' && found.length < RESOLVE_LITE_KEYS) return message;
-  return { ...message, keys: [...new Set([...message.keys, ...found.sort().map(decodeRawKey)])] };
+  if (message.kind === 'kv.resolve-lock' && lockedKeys.length < RESOLVE_LITE_KEYS) return message;
+  return { ...message, keys: [...new Set([...message.keys, ...lockedKeys.sort().map(decodeRawKey)])] };
 }

@@ -49,25 +49,26 @@ export function describeFailureFork(fork: ForkExplanation, both: BrokenRuleResul
   const quotes = new KeyValueFormatter(both, fork);
   const names = namesIn(fork, quotes);
   const tellCard = (card: ExplanationCard): DescribedEventCard => {
-    const who = card.process;
-    const parts = [eventsOn(card, { ...names, who }, both.scenario), ...notesOn(card, fork)].filter(
-      (part) => part !== '',
-    );
+    const processId = card.process;
+    const parts = [
+      eventsOn(card, { ...names, who: processId }, both.scenario),
+      ...notesOn(card, fork),
+    ].filter((part) => part !== '');
     const text = parts.map(sentence).join(' ');
-    const lane = processLaneName(who);
-    const subject = text.startsWith(lane) && parts.length === 1 ? forkStrings().it : `${who} `;
+    const lane = processLaneName(processId);
+    const subject = text.startsWith(lane) && parts.length === 1 ? forkStrings().it : `${processId} `;
     const lapse = forkStrings().lapses[rule] ?? forkStrings().plainLapse(rule);
     return { ...card, lane, text, lapse: card.isStep ? sentence(subject + lapse) : '' };
   };
   const cards = fork.cards.map(tellCard);
   const describeViolation = ({ says }: TimedViolation) =>
     sentence(matchViolation(forkStrings().harms, says)?.(names) ?? quotes.tell(says));
-  const later = laterIn(both, fork.origin, describeViolation);
+  const aftermathText = laterIn(both, fork.origin, describeViolation);
   return {
     cards,
     needs: needsOf(fork, both.scenario, quotes),
     origin: describeViolation(fork.origin),
-    later,
+    later: aftermathText,
     instead: fork.instead.map(tellCard),
     keys: [...quotes.letters].map(([key, letter]) => forkStrings().fullKey(letter, quotes.spelt(key))),
     /** The formatters for keys, timestamps and transactions. Transactions keep the numbers (T1, T2) that the event cards gave them. */
@@ -75,14 +76,14 @@ export function describeFailureFork(fork: ForkExplanation, both: BrokenRuleResul
   };
 }
 
-export const processLaneName = (who: string): string =>
-  who === '' ? forkStrings().network : capitalized(named(who));
+export const processLaneName = (processId: string): string =>
+  processId === '' ? forkStrings().network : capitalized(withProcessNames(processId));
 
 /**
  * Prepares text that was built with an explanation's `names` for display: server ids become display names, and the markers around keys and
  * values are removed.
  */
-export const toDisplayText = (text: string): string => stripQuoteMarks(named(text));
+export const toDisplayText = (text: string): string => stripQuoteMarks(withProcessNames(text));
 
 const isRequest = (command: ScenarioCommand): boolean =>
   command.do in RAW_ACTIONS || command.do === 'read' || 'txn' in command;
@@ -103,7 +104,7 @@ function needsOf({ needs }: ForkExplanation, { commands, cluster }: ScenarioDoc,
     // A request is shown as it was typed, so a key that looks like a server's id is not renamed.
     const description = isRequest(command)
       ? text
-      : rewriteOutsideQuotes(text, (own) => withZoneNames(named(own), cluster));
+      : rewriteOutsideQuotes(text, (own) => withZoneNames(withProcessNames(own), cluster));
     return forkStrings().commandAt(description, formatSeconds(command.at));
   };
   return {
@@ -140,15 +141,15 @@ function notesOn(card: ExplanationCard, { cards, arrows }: ForkExplanation): str
   const sender = messages.at(-1)?.from ?? '';
   // Behind a slow link every message is late. So mention a delay only for the messages on an arrow to this card, and for the one that
   // triggers the step at which the safety rule would act.
-  const late = (arrows.find(({ to }) => to === index)?.messages ?? (isStep ? messages.slice(-1) : [])).filter(
-    isSlowMessage,
-  );
+  const slowMessages = (
+    arrows.find(({ to }) => to === index)?.messages ?? (isStep ? messages.slice(-1) : [])
+  ).filter(isSlowMessage);
   // A card for a proposed write reads as if the write were done. If the next card comes before the write is applied, add when it was
   // applied.
   const isOvertaken = appliedAt !== null && appliedAt > (cards[index + 1]?.at ?? Infinity);
   return [
     isOvertaken ? applied(formatSeconds(appliedAt)) : '',
-    ...late.map(({ from, at, sentAt }) => delayed(from, formatDuration(at - sentAt))),
+    ...slowMessages.map(({ from, at, sentAt }) => delayed(from, formatDuration(at - sentAt))),
     sender !== '' && events.some(isAnswer) ? answered(sender) : '',
     sender.startsWith('capture') && events.some(isCopy) ? sentBy(sender) : '',
   ];
@@ -166,9 +167,10 @@ function laterIn(
   const total =
     totalOf(receipt) ?? (violation.says[0] === origin.says[0] ? null : describeViolation(violation));
   if (total === null) return null;
-  const [crash, ...more] = crashes.filter(({ at }) => at > origin.at);
-  const then = crash === undefined ? '' : `${sentence(forkStrings().thenCrash(crash.process, more.length))} `;
-  return `${then}${forkStrings().later(formatSeconds(receiptAt))} ${total}`;
+  const [crash, ...otherCrashes] = crashes.filter(({ at }) => at > origin.at);
+  const crashText =
+    crash === undefined ? '' : `${sentence(forkStrings().thenCrash(crash.process, otherCrashes.length))} `;
+  return `${crashText}${forkStrings().later(formatSeconds(receiptAt))} ${total}`;
 }
 
 function totalOf(receipt: ExpectedVersusFound | null): string | null {
@@ -183,16 +185,16 @@ function totalOf(receipt: ExpectedVersusFound | null): string | null {
 export function arrowLabel({ messages }: ExplanationArrow): string {
   const { via, slow, messages: kinds } = forkStrings();
   const { kind, to } = must(messages[0], 'message of an arrow');
-  const plain = kind.endsWith('response') ? kinds.reply : kinds.other;
-  const name = kind === 'cdc.resolved' ? kinds.resolved : plain;
+  const genericName = kind.endsWith('response') ? kinds.reply : kinds.other;
+  const name = kind === 'cdc.resolved' ? kinds.resolved : genericName;
   const delays = messages.filter(isSlowMessage).map(({ at, sentAt }) => at - sentAt);
   return [
-    messages.length > 1 ? via(named(to)) : name,
+    messages.length > 1 ? via(withProcessNames(to)) : name,
     ...(delays.length === 0 ? [] : [slow(formatDuration(delays.reduce((a, b) => a + b)))]),
   ].join(' · ');
 }
 
-const named = (text: string): string =>
+const withProcessNames = (text: string): string =>
   rewriteOutsideQuotes(text, (own) =>
     withDisplayNames(own.replaceAll(/\br-store-/g, `${forkStrings().downstream} store-`)),
   );
@@ -202,7 +204,7 @@ const capitalized = (text: string): string =>
   text.replace(/^(?:[a-z]{2,}|a(?= [a-z]{3}))(?= )/, (word) => word.charAt(0).toUpperCase() + word.slice(1));
 
 const sentence = (text: string): string =>
-  stripQuoteMarks(forkStrings().sentence(capitalized(named(text)).replace(/[.。]$/, '')));
+  stripQuoteMarks(forkStrings().sentence(capitalized(withProcessNames(text)).replace(/[.。]$/, '')));
 
 function namesIn({ cards, origin: { says } }: ForkExplanation, quotes: KeyValueFormatter): ForkFormatters {
   const harmed = new Set<unknown>(says);

@@ -42,7 +42,7 @@ export function FailureForkView({ fork, both, onOpen }: ForkProps) {
   const { cards, needs, keys } = told;
   const [stepped, move] = useShownStepCount(cards.length);
   // A narrow screen always shows all cards, since it has no buttons to step through them.
-  const shown = isWide ? stepped : cards.length;
+  const shownCount = isWide ? stepped : cards.length;
   const without = both.rule === null ? forkStrings().asItRan : forkStrings().without;
   const pair = misorderedValuesIn(fork);
   const lanes = [...new Set(cards.map(({ lane }) => lane))];
@@ -50,8 +50,8 @@ export function FailureForkView({ fork, both, onOpen }: ForkProps) {
     0,
     cards.findIndex(({ isStep }) => isStep),
   );
-  const alone = race !== null && isWide ? 'race' : 'lanes';
-  const layout = both.halves === null ? alone : 'row';
+  const soloLayout = race !== null && isWide ? 'race' : 'lanes';
+  const layout = both.halves === null ? soloLayout : 'row';
   const size = {
     '--cards': Math.max(1, cards.length),
     '--lanes': Math.max(1, lanes.length),
@@ -61,7 +61,7 @@ export function FailureForkView({ fork, both, onOpen }: ForkProps) {
     <section
       className="fork"
       data-layout={layout}
-      data-partial={shown < cards.length || undefined}
+      data-partial={shownCount < cards.length || undefined}
       aria-label={title}
       style={size}
     >
@@ -75,12 +75,12 @@ export function FailureForkView({ fork, both, onOpen }: ForkProps) {
             <span>{lane}</span>
           </p>
         ))}
-        <StepButtons {...{ shown, move }} count={cards.length} />
+        <StepButtons {...{ shown: shownCount, move }} count={cards.length} />
         <ol>
           {cards.map((card, i) => (
             <li
               key={i}
-              data-ahead={i >= shown || undefined}
+              data-ahead={i >= shownCount || undefined}
               style={{ '--column': i + 1, '--row': lanes.indexOf(card.lane) + 1 } as CSSProperties}
             >
               <button
@@ -103,7 +103,9 @@ export function FailureForkView({ fork, both, onOpen }: ForkProps) {
           ))}
         </ol>
       </div>
-      {layout === 'race' && race !== null && <RaceHistoryDiagram history={race} {...{ shown, scale }} />}
+      {layout === 'race' && race !== null && (
+        <RaceHistoryDiagram history={race} {...{ shown: shownCount, scale }} />
+      )}
       <Endings {...{ fork, both, description: told, without, pair, onOpen }} />
       <div className="fork-notes">
         <Needs {...needs} isProved={fork.needs.isProved} />

@@ -6,22 +6,22 @@ import type { BrokenRuleResult } from '../run-both.ts';
 const BUDGET_MS = 100;
 
 /** Caches the explanations found, so that returning to the screen does not repeat the search. */
-const found = new WeakMap<BrokenRuleResult, ForkExplanation>();
+const explanationCache = new WeakMap<BrokenRuleResult, ForkExplanation>();
 
 /** Returns the explanation of a failing run or, until that is found, the search's progress from 0 to 1. Leaving the screen ends the search. */
 export function useFailureForkSearch(both: BrokenRuleResult | null): ForkExplanation | number {
   const page = usePage();
   const [state, setState] = useState<ForkExplanation | number>(0);
   useEffect(() => {
-    if (both === null || found.has(both)) return undefined;
+    if (both === null || explanationCache.has(both)) return undefined;
     const work = new AbortController();
     const engine = page.startSpareEngine(work.signal);
     const { scenario, violation, violations } = both;
     const rule = both.rule?.id ?? null;
     const search = async () => {
-      while (!found.has(both)) {
+      while (!explanationCache.has(both)) {
         const answer = await engine.findFork({ scenario, rule, violation, violations }, BUDGET_MS);
-        if (typeof answer !== 'number') found.set(both, answer);
+        if (typeof answer !== 'number') explanationCache.set(both, answer);
         setState(answer);
       }
       engine.close();
@@ -29,5 +29,5 @@ export function useFailureForkSearch(both: BrokenRuleResult | null): ForkExplana
     search().catch((error: unknown) => work.signal.aborted || page.crashed(error));
     return () => work.abort();
   }, [page, both]);
-  return (both && found.get(both)) ?? state;
+  return (both && explanationCache.get(both)) ?? state;
 }

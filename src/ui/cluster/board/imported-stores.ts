@@ -33,21 +33,24 @@ export function storeBarsAt(
   const bars = upstreamStores(frame).map((row): StoreBar => {
     const realId = scenario.cluster.stores[row.id - 1]?.realId ?? null;
     const { replicas = 0, leaders = 0 } = counts.stores.find(({ id }) => id === row.id) ?? {};
-    const is = statusOf(row, realId);
-    return { row, realId, is, began: start[row.id - 1]?.replicas ?? 0, replicas, leaders };
+    const status = statusOf(row, realId);
+    return { row, realId, is: status, began: start[row.id - 1]?.replicas ?? 0, replicas, leaders };
   });
   const zones = zonesWithStores(frame).map((zone) => ({
     zone,
     bars: bars.filter(({ row }) => row.az === zone.id),
   }));
   // The scale leaves room for the replicas that the remaining stores will take over, so that it seldom changes while bars grow.
-  const sum = (of: readonly StoreBar[]) => of.reduce((all, { began }) => all + began, 0);
+  const sum = (storeBars: readonly StoreBar[]) => storeBars.reduce((all, { began }) => all + began, 0);
   const shares = zones.map(
     (each) =>
       sum(each.bars) / Math.max(1, each.bars.filter(({ is }) => is === 'stays' || is === 'new').length),
   );
-  const most = Math.max(...bars.flatMap(({ began, replicas }) => [began, replicas]));
-  return { zones, scale: Math.max(1, most, ...shares.map((share) => Math.min(share, counts.regions))) };
+  const maxReplicas = Math.max(...bars.flatMap(({ began, replicas }) => [began, replicas]));
+  return {
+    zones,
+    scale: Math.max(1, maxReplicas, ...shares.map((share) => Math.min(share, counts.regions))),
+  };
 }
 
 function statusOf({ service }: StoreRow, realId: number | null): StoreBar['is'] {

@@ -30,17 +30,17 @@ export function StoreBars() {
   const { w, h } = useSize(area);
   const { controller } = usePage();
   const selection = useUi((state) => state.selection);
-  const shown = useImportedCluster();
-  if (shown === null) return null;
-  const { scenario, frame, counts } = shown;
+  const importedCluster = useImportedCluster();
+  if (importedCluster === null) return null;
+  const { scenario, frame, counts } = importedCluster;
   const { zones, scale } = storeBarsAt(scenario, frame, counts);
   const words = say.board;
   const rowsOf = (columns: number) => zones.map(({ bars }) => Math.ceil(bars.length / columns));
   const heightOf = (columns: number) =>
     rowsOf(columns).reduce((sum, rows) => sum + rows * ROW_MIN + ZONE_EXTRA, 0);
-  const most = Math.min(Math.floor(w / TILE_MIN), Math.max(...zones.map(({ bars }) => bars.length)));
+  const maxColumns = Math.min(Math.floor(w / TILE_MIN), Math.max(...zones.map(({ bars }) => bars.length)));
   let columns = 1;
-  while (columns < most && heightOf(columns) > h) columns++;
+  while (columns < maxColumns && heightOf(columns) > h) columns++;
   const holders = frame.regions.find(({ id }) => id === regionOfRef(selection))?.stores ?? [];
   // As in the drawing of the cluster, the first click selects a store or zone, and a second click opens its menu of actions.
   const choose = (target: EntityRef, { currentTarget }: MouseEvent) => {

@@ -148,8 +148,8 @@ function Entry({ put, slot, row }: { put: WriteProgress; slot: number; row: numb
 function Count({ scene: { count, puts }, put }: { scene: RaftBasicsScene; put: WriteProgress }) {
   const words = say.course.scene.counts[count.of];
   const { dots } = count;
-  const yes = dots.filter((dot) => dot === 'yes').length;
-  const isEnough = 2 * yes > dots.length;
+  const yesCount = dots.filter((dot) => dot === 'yes').length;
+  const isEnough = 2 * yesCount > dots.length;
   return (
     <>
       <i className="write-bracket" />
@@ -164,7 +164,7 @@ function Count({ scene: { count, puts }, put }: { scene: RaftBasicsScene; put: W
         </i>
       )}
       <p className="write-count" data-parts="write:count" data-enough={isEnough || undefined}>
-        <b>{words.tally(yes, dots.length)}</b> <VoteDots dots={dots} />
+        <b>{words.tally(yesCount, dots.length)}</b> <VoteDots dots={dots} />
         <span>{isEnough ? words.enough : words.tooFew}</span>
       </p>
     </>

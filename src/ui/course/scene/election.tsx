@@ -12,7 +12,7 @@ import './election.css';
 /** A store's election timer, drawn as a dial that empties. */
 export function ElectionTimerDial({ share, overdue }: ElectionTimer) {
   const words = say.course.scene;
-  const left = overdue === undefined ? words.timer : formatTimeLeft(overdue);
+  const timeLeftText = overdue === undefined ? words.timer : formatTimeLeft(overdue);
   return (
     <p className="write-timer" data-parts="write:timer" data-overdue={overdue !== undefined || undefined}>
       <svg viewBox="0 0 36 40" aria-hidden="true">
@@ -20,7 +20,7 @@ export function ElectionTimerDial({ share, overdue }: ElectionTimer) {
         <circle cx="18" cy="22" r="16" />
         <circle cx="18" cy="22" r="6.5" pathLength="1" strokeDasharray={`${share} 1`} />
       </svg>
-      <span>{share === 0 ? words.ranOut : left}</span>
+      <span>{share === 0 ? words.ranOut : timeLeftText}</span>
     </p>
   );
 }

@@ -56,8 +56,8 @@ export function describeLastAction(
   const all = write?.stepsFrom === episode.lastAt ? write.steps : description.steps;
   const command = episode.commands.at(-1);
   if (command === undefined || all.length === 0 || isBeyondRule(command)) return null;
-  const found = all.flatMap((step) => (step.at === null ? [] : { ...step, at: step.at }));
-  const steps = found.map(({ at, record }) => ({ at, ...(record !== undefined && { record }) }));
+  const timedSteps = all.flatMap((step) => (step.at === null ? [] : { ...step, at: step.at }));
+  const steps = timedSteps.map(({ at, record }) => ({ at, ...(record !== undefined && { record }) }));
   const test = experiment?.testWrite;
   const testWrite = test && {
     key: test.write.key,
@@ -65,9 +65,9 @@ export function describeLastAction(
   };
   return {
     title: stripMarkup(description.lastOpening).replace(/[.。]$/, ''),
-    steps: [...found, ...all.filter(({ at }) => at === null)],
+    steps: [...timedSteps, ...all.filter(({ at }) => at === null)],
     spec: { action: command, from: command.at, steps, ...(testWrite && { testWrite }) },
-    isFinished: found.length === all.length,
+    isFinished: timedSteps.length === all.length,
   };
 }
 

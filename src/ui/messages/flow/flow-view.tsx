@@ -156,11 +156,11 @@ function Arrows({
 
 function Exports({ diagram, figure }: { diagram: FlowDiagram; figure: RefObject<HTMLElement | null> }) {
   const { controller, store } = usePage();
-  const said = messageStrings().flow;
+  const strings = messageStrings().flow;
   const copy = async () => {
     const isCopied = await copyText(flowToMermaid(diagram));
     if (!isCopied) saveFile('raftide-flow.mmd', flowToMermaid(diagram), 'text/plain');
-    controller.toast('info', isCopied ? said.copied : said.notCopied);
+    controller.toast('info', isCopied ? strings.copied : strings.notCopied);
   };
   const save = async (pane: HTMLElement) => {
     const source = imageAttributionFor(store.getState(), pane);
@@ -176,14 +176,14 @@ function Exports({ diagram, figure }: { diagram: FlowDiagram; figure: RefObject<
   return (
     <>
       <button type="button" className="btn min-h-[25px]" onClick={() => void copy()}>
-        {said.copy}
+        {strings.copy}
       </button>
       <button
         type="button"
         className="btn min-h-[25px]"
         onClick={() => figure.current && void save(figure.current)}
       >
-        {said.save}
+        {strings.save}
       </button>
     </>
   );

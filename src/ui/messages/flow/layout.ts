@@ -122,8 +122,8 @@ function stepsOf(
 ): Pick<LaneDiagramLayout, 'guides' | 'marks'> {
   const steps = placed.flatMap(({ column, x }) => (column.is === 'step' ? { ...column, x } : []));
   const marks = steps.flatMap(({ at, lane, words, number, x }) => {
-    const markAt = (y: number, said: string) => {
-      const text = labelAt(said, x + INSET_PX.bar, y);
+    const markAt = (y: number, labelText: string) => {
+      const text = labelAt(labelText, x + INSET_PX.bar, y);
       return { box: text.box, dot: { x, y }, text, number, look: at === Infinity ? 'expected' : 'reached' };
     };
     return [markAt(HEAD_PX / 2, words), ...(lane === null ? [] : [markAt(yOf(lane), '')])];
@@ -149,8 +149,8 @@ function barsOf(
   return placed.flatMap(({ column, x }, i) => {
     if (column.is !== 'role' || column.words === '') return [];
     const { lane, words, look } = column;
-    const later = placed.slice(i + 1);
-    const next = later.find((each) => each.column.is === 'role' && each.column.lane === lane);
+    const laterColumns = placed.slice(i + 1);
+    const next = laterColumns.find((each) => each.column.is === 'role' && each.column.lane === lane);
     const end = next === undefined ? right : next.x - SEAM_PX;
     const crosses = ({ column: other }: PlacedColumn) =>
       other.is === 'step'
@@ -159,7 +159,7 @@ function barsOf(
     // A bar's label goes in the first segment that is wide enough and that no arrow or step crosses, or else at the bar's start.
     const cuts = [
       x,
-      ...later.filter((each) => each.x > x && each.x < end && crosses(each)).map((each) => each.x),
+      ...laterColumns.filter((each) => each.x > x && each.x < end && crosses(each)).map((each) => each.x),
       end,
     ];
     const start =

@@ -29,15 +29,15 @@ interface Placement {
  * room. Waits lose the names of their timers if that brings the last arrow into view.
  */
 export function placeColumns(diagram: FlowDiagram, width: number): Placement {
-  const whole = placeWithAir(diagram, width);
-  if (whole.width <= width) return whole;
+  const fullPlacement = placeWithAir(diagram, width);
+  if (fullPlacement.width <= width) return fullPlacement;
   const columns = diagram.columns.map((column) =>
     column.is === 'wait' ? { ...column, lines: column.lines.slice(0, 1) } : column,
   );
   const short = placeWithAir({ ...diagram, columns }, width);
   const isCut = ({ placed }: Placement) =>
     placed.some(({ column, x }) => column.is === 'arrows' && x > width);
-  return isCut(short) ? whole : short;
+  return isCut(short) ? fullPlacement : short;
 }
 
 function placeWithAir(diagram: FlowDiagram, width: number): Placement {
@@ -51,9 +51,9 @@ function placeWithAir(diagram: FlowDiagram, width: number): Placement {
 /** Returns the gaps between lanes that a column's arrows cross, each as the index of the lane above it. */
 export function laneGapsCrossed(column: FlowColumn): number[] {
   if (column.is !== 'arrows') return [];
-  const ends = column.arrows.flatMap(({ from, to }) => [from, to]);
-  const top = Math.min(...ends);
-  return Array.from({ length: Math.max(...ends) - top }, (_, i) => top + i);
+  const endLanes = column.arrows.flatMap(({ from, to }) => [from, to]);
+  const top = Math.min(...endLanes);
+  return Array.from({ length: Math.max(...endLanes) - top }, (_, i) => top + i);
 }
 
 /** Assigns each column its x. A label extends to the right of its column, and a later column that would cross the label is moved past it. */

@@ -125,10 +125,10 @@ function useEpisode({ original, scenario, commands, cursor, episode, experiment 
  */
 function useAnswer<T>(question: Question<T> | null, commands: UiState['commands']) {
   const { controller, crashed } = usePage();
-  const [known, setKnown] = useState<{ key: string; commands: object; answer: T } | null>(null);
+  const [cached, setKnown] = useState<{ key: string; commands: object; answer: T } | null>(null);
   const [turn, setTurn] = useState(0);
   const isAsking = useRef(false);
-  const isDue = question !== null && (known?.key !== question.key || known.commands !== commands);
+  const isDue = question !== null && (cached?.key !== question.key || cached.commands !== commands);
   useEffect(() => {
     if (!isDue || isAsking.current) return;
     isAsking.current = true;
@@ -139,5 +139,5 @@ function useAnswer<T>(question: Question<T> | null, commands: UiState['commands'
       else setKnown({ key: question.key, commands, answer });
     }, crashed);
   });
-  return { answer: known?.commands === commands ? known.answer : null, isDue };
+  return { answer: cached?.commands === commands ? cached.answer : null, isDue };
 }

@@ -79,13 +79,13 @@ export function dragHandlers(
     return true;
   };
   const carry = (grab: DragState, event: KeyboardEvent, cancel: () => void): boolean => {
-    const by = STEPS[event.key];
+    const step = STEPS[event.key];
     if (event.key === 'Escape' || event.key === 'Tab') cancel();
     else if (event.key === 'Enter' || event.key === ' ') letGo(grab);
-    else if (grab.what === 'replica' && by !== undefined) {
+    else if (grab.what === 'replica' && step !== undefined) {
       const stores = drops(grab.ref).map((drop) => drop.store);
       const index = grab.over === null ? -1 : stores.indexOf(grab.over);
-      hold({ ...grab, over: stores[(index + by + stores.length) % stores.length] ?? null });
+      hold({ ...grab, over: stores[(index + step + stores.length) % stores.length] ?? null });
     }
     // During a drag every key except Tab is consumed.
     return event.key !== 'Tab';

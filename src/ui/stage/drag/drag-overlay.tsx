@@ -37,14 +37,14 @@ function Replica({ grab, frame, layout }: Of<'replica'>) {
     [frame, grab.ref],
   );
   const drops = dropTargetsFor(frame, grab.ref, useCheckedOfferedActions(offers));
-  const over = drops.find((drop) => drop.store === grab.over);
+  const hoveredDrop = drops.find((drop) => drop.store === grab.over);
   const region = regionOfRef(grab.ref) ?? 0;
   return (
     <>
       {drops.map((drop) => {
         const box = storeRowRect(layout, drop.store);
         if (box === null) return null;
-        const isOver = drop === over;
+        const isOver = drop === hoveredDrop;
         const possible = drop.impossible === '';
         return (
           <div
@@ -70,7 +70,7 @@ function Replica({ grab, frame, layout }: Of<'replica'>) {
       )}
       <output className="sr-only">
         {say.drag.held(region)}{' '}
-        {over === undefined ? '' : `${say.map.storeName(over.store)}: ${wordsOf(over)}`}
+        {hoveredDrop === undefined ? '' : `${say.map.storeName(hoveredDrop.store)}: ${wordsOf(hoveredDrop)}`}
       </output>
     </>
   );
@@ -81,7 +81,7 @@ function wordsOf(drop: DropTarget): string {
 }
 
 function Stroke({ grab, frame, layout }: Of<'stroke'>) {
-  const ends = zonesAtDragEnds(layout, grab.from, grab.point);
+  const endZones = zonesAtDragEnds(layout, grab.from, grab.point);
   return (
     <>
       <svg aria-hidden="true" className="absolute inset-0 size-full">
@@ -94,7 +94,7 @@ function Stroke({ grab, frame, layout }: Of<'stroke'>) {
           strokeWidth="2"
           strokeDasharray="6 4"
         />
-        {ends?.map(({ zone, box }) => (
+        {endZones?.map(({ zone, box }) => (
           <rect
             key={zone.id}
             x={box.x}
@@ -108,7 +108,7 @@ function Stroke({ grab, frame, layout }: Of<'stroke'>) {
         ))}
       </svg>
       <output className="absolute" style={{ left: grab.point.x + 12, top: grab.point.y + 12 }}>
-        <CutWords frame={frame} link={linkBetweenZones(ends)} />
+        <CutWords frame={frame} link={linkBetweenZones(endZones)} />
       </output>
     </>
   );

@@ -55,18 +55,18 @@ export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | nu
         press.current = { point: pointOf(event), ref: entityRefOfEvent(event), pointer: event.pointerId };
     },
     pointermove: (event) => {
-      const held = press.current;
-      if (held === null || event.pointerId !== held.pointer || event.buttons === 0) return;
+      const activePress = press.current;
+      if (activePress === null || event.pointerId !== activePress.pointer || event.buttons === 0) return;
       const point = pointOf(event);
       if (
         dragged.current === null &&
-        Math.hypot(point.x - held.point.x, point.y - held.point.y) < DRAG_MIN_PX
+        Math.hypot(point.x - activePress.point.x, point.y - activePress.point.y) < DRAG_MIN_PX
       )
         return;
-      const begun = dragged.current ?? begin(held.ref, held.point);
-      if (begun === null) return;
-      scene.current?.setPointerCapture(held.pointer);
-      dragged.current = move(begun, point, held.point);
+      const dragState = dragged.current ?? begin(activePress.ref, activePress.point);
+      if (dragState === null) return;
+      scene.current?.setPointerCapture(activePress.pointer);
+      dragged.current = move(dragState, point, activePress.point);
       hold(dragged.current);
     },
     pointerup: () => {

@@ -11,7 +11,7 @@ export class BlackholeSink implements SpanSink {
 
   constructor(
     private readonly scope: SpanScope,
-    private marked: Ts,
+    private markedTs: Ts,
   ) {}
 
   enqueue({ key, ts }: MountedRow, { ctx, env }: CaptureContext): void {
@@ -20,7 +20,7 @@ export class BlackholeSink implements SpanSink {
   }
 
   mark(ts: Ts): void {
-    this.marked = ts;
+    this.markedTs = ts;
   }
 
   tick(): void {}
@@ -36,10 +36,10 @@ export class BlackholeSink implements SpanSink {
   close(): void {}
 
   checkpoint(): Ts {
-    return this.marked;
+    return this.markedTs;
   }
 
   clone(): BlackholeSink {
-    return new BlackholeSink(this.scope, this.marked);
+    return new BlackholeSink(this.scope, this.markedTs);
   }
 }

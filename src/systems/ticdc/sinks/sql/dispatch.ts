@@ -40,23 +40,23 @@ export class Dispatch {
 
   /** Removes and returns those of the first `lookAhead` transactions that can run now, in order, each with its lane. */
   take(lookAhead: number): readonly { readonly txn: RowTxn; readonly lane: number }[] {
-    const taken: { readonly txn: RowTxn; readonly lane: number }[] = [];
-    if (this.waiting.length === 0) return taken;
+    const assignments: { readonly txn: RowTxn; readonly lane: number }[] = [];
+    if (this.waiting.length === 0) return assignments;
     const blocked = new Set<string>();
-    const left: RowTxn[] = [];
+    const stillWaiting: RowTxn[] = [];
     for (const txn of this.waiting.slice(0, lookAhead)) {
       const lane = this.laneFor(txn, blocked);
       if (lane === null) {
         for (const { key } of txn.rows) blocked.add(key);
-        left.push(txn);
+        stillWaiting.push(txn);
         continue;
       }
       for (const { key } of txn.rows)
         this.holders.set(key, { lane, txns: (this.holders.get(key)?.txns ?? 0) + 1 });
-      taken.push({ txn, lane });
+      assignments.push({ txn, lane });
     }
-    if (taken.length > 0) this.waiting = [...left, ...this.waiting.slice(lookAhead)];
-    return taken;
+    if (assignments.length > 0) this.waiting = [...stillWaiting, ...this.waiting.slice(lookAhead)];
+    return assignments;
   }
 
   done({ rows }: RowTxn): void {
@@ -76,15 +76,15 @@ export class Dispatch {
   }
 
   private laneFor({ rows }: RowTxn, blocked: ReadonlySet<string>): number | null {
-    let only: number | null = null;
+    let onlyLane: number | null = null;
     for (const { key } of rows) {
       if (blocked.has(key)) return null;
       const lane = this.holders.get(key)?.lane;
       if (lane === undefined) continue;
-      if (only !== null && only !== lane) return null;
-      only = lane;
+      if (onlyLane !== null && onlyLane !== lane) return null;
+      onlyLane = lane;
     }
-    if (only !== null) return only;
+    if (onlyLane !== null) return onlyLane;
     this.next = (this.next + 1) % this.lanes;
     return this.next;
   }

@@ -64,8 +64,8 @@ export class SqlSink implements SpanSink {
   private lanes: readonly Lane[];
   /** PD's time when this writer began; null until it is known. */
   private replicatingTs: Ts | null = null;
-  private asked = { id: 0, atUs: 0 };
-  private marked: Ts;
+  private lastPdRequest = { id: 0, atUs: 0 };
+  private markedTs: Ts;
   private bufferedBytes = 0;
   private closed = false;
   private error: SinkError | null = null;
@@ -75,7 +75,7 @@ export class SqlSink implements SpanSink {
     startTs: Ts,
     private target: SqlTarget,
   ) {
-    this.marked = startTs;
+    this.markedTs = startTs;
     this.dispatch = new Dispatch(target.workers);
     this.lanes = Array.from({ length: target.workers }, () => ({
       ...{ queue: [], inFlightTxns: [] },
@@ -115,8 +115,8 @@ export class SqlSink implements SpanSink {
   }
 
   checkpoint(context: CaptureContext): Ts {
-    if (!ruleOn(context.env.rules, R_CKPT_AFTER_FLUSH)) return this.marked;
-    let min = before(this.marked, this.dispatch.queued.slice(0, 1));
+    if (!ruleOn(context.env.rules, R_CKPT_AFTER_FLUSH)) return this.markedTs;
+    let min = before(this.markedTs, this.dispatch.queued.slice(0, 1));
     // A transaction that conflicted with two lanes can be queued behind later ones, so every queued transaction must be checked.
     for (const { inFlightTxns, queue } of this.lanes) min = before(before(min, inFlightTxns), queue);
     return min;
@@ -124,7 +124,7 @@ export class SqlSink implements SpanSink {
 
   enqueue(row: MountedRow, { ctx }: Pick<CaptureContext, 'ctx'>): void {
     // Skip rows that arrive again after a Region was resubscribed, and raw KV writes, which belong to no table.
-    if (row.ts <= this.marked || row.startTs === undefined) return;
+    if (row.ts <= this.markedTs || row.startTs === undefined) return;
     const { ts, startTs } = row;
     const isPiece = (each: OpenTxn) => each.ts === ts && each.startTs === startTs;
     const txn = this.open.findLast(isPiece);
@@ -145,7 +145,7 @@ export class SqlSink implements SpanSink {
 
   mark(ts: Ts, context: CaptureContext): void {
     // A duplicate row can lower the sorter's mark, but the sink's must not decrease.
-    this.marked = maxTs(this.marked, ts);
+    this.markedTs = maxTs(this.markedTs, ts);
     this.dispatch.add(this.open);
     this.open = [];
     this.write(context);
@@ -181,7 +181,7 @@ export class SqlSink implements SpanSink {
 
   disconnected(peer: ProcessId, context: CaptureContext): void {
     for (const { request } of this.lanes) request.disconnected(peer, context);
-    if (peer === context.env.upstreamPd) this.asked = { id: 0, atUs: 0 };
+    if (peer === context.env.upstreamPd) this.lastPdRequest = { id: 0, atUs: 0 };
   }
 
   close(): void {
@@ -193,12 +193,12 @@ export class SqlSink implements SpanSink {
   }
 
   clone(): SqlSink {
-    const copy = new SqlSink(this.scope, this.marked, this.target);
+    const copy = new SqlSink(this.scope, this.markedTs, this.target);
     copy.open = this.open.map((txn) => ({ ...txn, rows: txn.rows.slice() }));
     copy.dispatch = this.dispatch.clone();
     copy.lanes = this.lanes.map((lane) => ({ ...lane, request: lane.request.clone() }));
     copy.replicatingTs = this.replicatingTs;
-    copy.asked = this.asked;
+    copy.lastPdRequest = this.lastPdRequest;
     copy.bufferedBytes = this.bufferedBytes;
     copy.closed = this.closed;
     copy.error = this.error;
@@ -216,12 +216,12 @@ export class SqlSink implements SpanSink {
     const considered = ctx.reaches('sink.sql-look-ahead', waiting)
       ? ctx.limit('sink.sql-look-ahead')
       : waiting;
-    const taken = this.dispatch.take(considered);
-    for (const { txn, lane } of taken) {
-      const chosen = must(this.lanes[lane], 'lane');
-      chosen.queue = [...chosen.queue, txn];
+    const assignments = this.dispatch.take(considered);
+    for (const { txn, lane } of assignments) {
+      const targetLane = must(this.lanes[lane], 'lane');
+      targetLane.queue = [...targetLane.queue, txn];
     }
-    ctx.sometimes('sink.sql-conflict-with-two-connections', taken.length < considered);
+    ctx.sometimes('sink.sql-conflict-with-two-connections', assignments.length < considered);
     for (const lane of this.lanes)
       if (lane.queue.length > 0 && !lane.request.pending) this.send(lane, this.replicatingTs, context);
   }
@@ -261,16 +261,17 @@ export class SqlSink implements SpanSink {
   private askTs(context: CaptureContext): void {
     const { ctx, env } = context;
     const nowUs = ctx.monotonicUs();
-    if (this.asked.id !== 0 && nowUs - this.asked.atUs < pdTimeoutUs(env.config.client)) return;
-    this.asked = { id: context.ids.next(), atUs: nowUs };
-    const ask: TsoRequest = { kind: 'pd.tso-request', bytes: 24, id: this.asked.id, count: 1 };
+    if (this.lastPdRequest.id !== 0 && nowUs - this.lastPdRequest.atUs < pdTimeoutUs(env.config.client))
+      return;
+    this.lastPdRequest = { id: context.ids.next(), atUs: nowUs };
+    const ask: TsoRequest = { kind: 'pd.tso-request', bytes: 24, id: this.lastPdRequest.id, count: 1 };
     ctx.send(env.upstreamPd, ask);
   }
 
   private onTso({ id, last, error }: TsoResponse, context: CaptureContext): boolean {
-    if (id !== this.asked.id || this.replicatingTs !== null) return false;
+    if (id !== this.lastPdRequest.id || this.replicatingTs !== null) return false;
     // Clear the request, so that the next tick asks again if PD granted no timestamp.
-    this.asked = { id: 0, atUs: 0 };
+    this.lastPdRequest = { id: 0, atUs: 0 };
     if (error === null) this.replicatingTs = last;
     if (error === null) this.write(context);
     return true;

@@ -53,7 +53,7 @@ type Job =
 export class StorageSink extends ServerSink {
   /** The number of the newest data file in each folder. */
   private numbers = new Map<string, number>();
-  private known = new Set<string>();
+  private knownSchemaPaths = new Set<string>();
   private jobs: readonly Job[] = [];
   private flushedAtUs = -1;
 
@@ -97,14 +97,14 @@ export class StorageSink extends ServerSink {
   protected override rebuild(error: SinkError, context: CaptureContext): void {
     super.rebuild(error, context);
     this.numbers = new Map();
-    this.known = new Set();
+    this.knownSchemaPaths = new Set();
     this.jobs = [];
   }
 
   protected copy(): StorageSink {
     const copy = new StorageSink(this.scope, TS_ZERO, this.target);
     copy.numbers = new Map(this.numbers);
-    copy.known = new Set(this.known);
+    copy.knownSchemaPaths = new Set(this.knownSchemaPaths);
     copy.jobs = this.jobs;
     copy.flushedAtUs = this.flushedAtUs;
     return copy;
@@ -135,8 +135,8 @@ export class StorageSink extends ServerSink {
     const jobs: Job[] = [];
     for (const [folder, { change, lines: body, changes }] of tables) {
       const schema = schemaFile(change, this.target.root);
-      if (!this.known.has(schema.path)) jobs.push({ do: 'look-schema', ...schema });
-      this.known.add(schema.path);
+      if (!this.knownSchemaPaths.has(schema.path)) jobs.push({ do: 'look-schema', ...schema });
+      this.knownSchemaPaths.add(schema.path);
       if (!this.numbers.has(folder)) jobs.push({ do: 'look-index', folder });
       jobs.push({ do: 'file', part: { folder, body, changes } });
     }

@@ -80,9 +80,9 @@ export class TikvSink implements SpanSink {
   }
 
   timer(due: object, context: CaptureContext): void {
-    const { part, ...own } = due as PartTimer;
-    if (part === 'raw') this.raw.timer(own, context);
-    else this.txn.timer(own, context);
+    const { part, ...innerTimer } = due as PartTimer;
+    if (part === 'raw') this.raw.timer(innerTimer, context);
+    else this.txn.timer(innerTimer, context);
   }
 
   disconnected(peer: ProcessId, context: CaptureContext): void {

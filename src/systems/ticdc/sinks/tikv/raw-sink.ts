@@ -26,7 +26,7 @@ export const R_CKPT_AFTER_FLUSH = 'R-CKPT-AFTER-FLUSH';
 const REQUEST_BYTES = 64;
 
 /** The rows of each TiKV request in a batch, indexed by the request's `spec.tag`. */
-type Parts = readonly (readonly CdcRow[])[];
+type RowsByRequest = readonly (readonly CdcRow[])[];
 
 /**
  * Writes raw rows to a TiKV cluster, as TiKV-CDC does: several workers, each responsible for its share of the keys, with one batch in
@@ -38,7 +38,7 @@ export class RawSink implements SpanSink {
   private workers: SinkWorker[] = [];
   private batches: Batch[] = [];
   private nextWorker = 0;
-  private marked: Ts;
+  private markedTs: Ts;
   private closed = false;
   private error: SinkError | null = null;
 
@@ -49,7 +49,7 @@ export class RawSink implements SpanSink {
     workers: number,
     tikv: TikvClient,
   ) {
-    this.marked = startTs;
+    this.markedTs = startTs;
     this.tikv = tikv;
     for (let i = 0; i < workers; i++) {
       const worker = new SinkWorker();
@@ -77,8 +77,8 @@ export class RawSink implements SpanSink {
 
   /** Returns the lowest flushed ts of all workers (R-CKPT-AFTER-FLUSH). */
   checkpoint(context: CaptureContext): Ts {
-    if (!ruleOn(context.env.rules, R_CKPT_AFTER_FLUSH)) return this.marked;
-    let min = this.marked;
+    if (!ruleOn(context.env.rules, R_CKPT_AFTER_FLUSH)) return this.markedTs;
+    let min = this.markedTs;
     for (const worker of this.workers) if (worker.flushedTs < min) min = worker.flushedTs;
     return min;
   }
@@ -93,7 +93,7 @@ export class RawSink implements SpanSink {
   }
 
   mark(ts: Ts, context: CaptureContext): void {
-    this.marked = ts;
+    this.markedTs = ts;
     for (const worker of this.workers) worker.mark(ts);
     this.send(context);
   }
@@ -128,7 +128,7 @@ export class RawSink implements SpanSink {
 
   /** Sends `rows` in one call, which is split if they turn out to be in several Regions. */
   write(batch: Batch, rows: readonly CdcRow[], host: RawHost, ctx: ActorContext): void {
-    const parts = (batch.work ?? []) as Parts;
+    const parts = (batch.work ?? []) as RowsByRequest;
     batch.work = [...parts, rows];
     const keys = rows.map((row) => encodeRawKey(row.key));
     const encodedKey = must(keys[0], 'first key');
@@ -152,7 +152,7 @@ export class RawSink implements SpanSink {
     copy.workers = this.workers.map((worker) => worker.clone());
     copy.batches = this.batches.map((batch) => batch.clone());
     copy.nextWorker = this.nextWorker;
-    copy.marked = this.marked;
+    copy.markedTs = this.markedTs;
     copy.closed = this.closed;
     copy.error = this.error;
     return copy;
@@ -237,7 +237,7 @@ class RawHost extends SinkHost {
   onNoTs(): void {}
 
   private rowsOf(call: Call): readonly CdcRow[] {
-    return must((this.callerOf(call.caller).work as Parts)[call.spec.tag], 'rows of the call');
+    return must((this.callerOf(call.caller).work as RowsByRequest)[call.spec.tag], 'rows of the call');
   }
 }
 

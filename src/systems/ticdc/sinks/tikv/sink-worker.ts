@@ -20,7 +20,7 @@ export class SinkWorker {
   private rows: CdcRow[] = [];
   private head = 0;
   /** The number of rows taken into batches so far. */
-  private taken = 0;
+  private batchedRowCount = 0;
   /** Rows up to this position are sent without waiting for a full batch. */
   private dueTo = 0;
   private markers: Marker[] = [];
@@ -52,14 +52,14 @@ export class SinkWorker {
       this.flushed = ts;
       return;
     }
-    const position = this.taken + this.queued;
+    const position = this.batchedRowCount + this.queued;
     if (this.markers[this.markers.length - 1]?.position === position) this.markers.pop();
     this.markers.push({ position, ts });
   }
 
   /** Marks all queued rows as due, so that they are sent even in a partial batch. Called on each tick. */
   becomeDue(): void {
-    this.dueTo = this.taken + this.queued;
+    this.dueTo = this.batchedRowCount + this.queued;
   }
 
   /**
@@ -85,10 +85,10 @@ export class SinkWorker {
         break;
       }
     }
-    if (!full && this.taken >= this.dueTo) return null;
+    if (!full && this.batchedRowCount >= this.dueTo) return null;
     const batch = rows.slice(head, index);
     this.head = index;
-    this.taken += batch.length;
+    this.batchedRowCount += batch.length;
     this.batchLeft = batch.length;
     this.compact();
     return batch;
@@ -101,7 +101,7 @@ export class SinkWorker {
     if (this.batchLeft > 0) return false;
     for (; this.markersHead < this.markers.length; this.markersHead++) {
       const marker = this.markers[this.markersHead] as Marker;
-      if (marker.position > this.taken) break;
+      if (marker.position > this.batchedRowCount) break;
       this.flushed = marker.ts;
     }
     if (this.markersHead * 2 > this.markers.length) {
@@ -114,7 +114,7 @@ export class SinkWorker {
   clone(): SinkWorker {
     const copy = new SinkWorker();
     copy.rows = this.rows.slice(this.head);
-    copy.taken = this.taken;
+    copy.batchedRowCount = this.batchedRowCount;
     copy.dueTo = this.dueTo;
     copy.markers = this.markers.slice(this.markersHead);
     copy.batchLeft = this.batchLeft;

@@ -32,7 +32,7 @@ export class TxnSink implements SpanSink, TxnWriter {
   /** Upstream rows of the transaction under way. */
   private inFlightRows: readonly CdcRow[] = [];
   batch = new Batch(0);
-  private marked: Ts;
+  private markedTs: Ts;
   private closed = false;
 
   constructor(
@@ -40,7 +40,7 @@ export class TxnSink implements SpanSink, TxnWriter {
     private readonly startTs: Ts,
     tikv: TikvClient,
   ) {
-    this.marked = startTs;
+    this.markedTs = startTs;
     this.tikv = tikv;
   }
 
@@ -61,9 +61,9 @@ export class TxnSink implements SpanSink, TxnWriter {
   }
 
   checkpoint(context: CaptureContext): Ts {
-    if (!ruleOn(context.env.rules, R_CKPT_AFTER_FLUSH)) return this.marked;
+    if (!ruleOn(context.env.rules, R_CKPT_AFTER_FLUSH)) return this.markedTs;
     const first = this.inFlightRows[0] ?? this.rows[0];
-    return first === undefined ? this.marked : (Math.min(this.marked, first.ts - 1) as Ts);
+    return first === undefined ? this.markedTs : (Math.min(this.markedTs, first.ts - 1) as Ts);
   }
 
   enqueue(row: CdcRow): void {
@@ -71,7 +71,7 @@ export class TxnSink implements SpanSink, TxnWriter {
   }
 
   mark(ts: Ts): void {
-    this.marked = ts;
+    this.markedTs = ts;
   }
 
   /** Begins the next transaction if there are rows to write and none is in progress. */
@@ -109,7 +109,7 @@ export class TxnSink implements SpanSink, TxnWriter {
     copy.rows = this.rows.slice();
     copy.inFlightRows = this.inFlightRows;
     copy.batch = this.batch.clone();
-    copy.marked = this.marked;
+    copy.markedTs = this.markedTs;
     copy.closed = this.closed;
     return copy;
   }

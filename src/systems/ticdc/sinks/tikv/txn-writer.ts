@@ -64,8 +64,8 @@ export class TxnWriterHost extends SinkHost implements TxnHost {
   }
 
   sleep(batch: TxnCaller, us: number): void {
-    const due: SleptTimer = { kind: 'txn.slept', request: batch.request };
-    this.wake(us, due);
+    const sleepTimer: SleptTimer = { kind: 'txn.slept', request: batch.request };
+    this.wake(us, sleepTimer);
   }
 
   /**

@@ -32,14 +32,14 @@ export function layoutLaneConnectors(
   width: number,
 ): LaneConnectors {
   const { bars, marks, xOf, gaps } = rows;
-  const taken = [...bars.flatMap(({ box, text }) => [box, text.box]), ...marks.map(({ box }) => box)];
-  const label = (words: string, near: readonly Point[]): PlacedLabel | null => {
+  const occupiedBoxes = [...bars.flatMap(({ box, text }) => [box, text.box]), ...marks.map(({ box }) => box)];
+  const label = (words: string, candidatePoints: readonly Point[]): PlacedLabel | null => {
     const w = labelWidth(words);
-    const box = near
+    const box = candidatePoints
       .map(({ x, y: middle }) => rect(clamp(x, LANE_NAMES_WIDTH_PX, width - w - 4), middle - 7, w, 14))
-      .find((each) => each.y >= 0 && !taken.some((other) => overlaps(other, each)));
+      .find((each) => each.y >= 0 && !occupiedBoxes.some((other) => overlaps(other, each)));
     if (words === '' || box === undefined) return null;
-    taken.push(inflateRect(box, 2));
+    occupiedBoxes.push(inflateRect(box, 2));
     return { words, box };
   };
   const lines = history.flights.map((flight) => ({
@@ -67,13 +67,16 @@ export function layoutLaneConnectors(
       box.x - w - PADDING_PX,
       right + PADDING_PX,
     ];
-    const near = xs.flatMap((x) => heights.map((each) => ({ x, y: each })));
-    return { box, text: label(words, [...near.filter((each) => !isCrossed(each, w)), ...near]) };
+    const candidatePoints = xs.flatMap((x) => heights.map((each) => ({ x, y: each })));
+    return {
+      box,
+      text: label(words, [...candidatePoints.filter((each) => !isCrossed(each, w)), ...candidatePoints]),
+    };
   });
   const flights = lines.map(({ flight, from, to }) => {
     const w = labelWidth(flight.label);
     // The label goes beside the arrow, on the side that the arrow slopes away from.
-    const near = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.9, 0.1].flatMap((share) => {
+    const candidatePoints = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.9, 0.1].flatMap((share) => {
       const [x, along] = [from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share];
       const side = Math.sign(to.y - from.y) * 9;
       return [
@@ -81,7 +84,7 @@ export function layoutLaneConnectors(
         { x: x - w - 6, y: along + side },
       ];
     });
-    return { from, to, isSlow: isSlowMessage(flight), text: label(flight.label, near) };
+    return { from, to, isSlow: isSlowMessage(flight), text: label(flight.label, candidatePoints) };
   });
   return { flights, overlaps: shaded };
 }
@@ -98,10 +101,10 @@ function anchorOf(
 ): Point {
   const middleOf = (id: ProcessId) => centre(lanes.find((each) => each.id === id)?.box ?? NOWHERE).y;
   const x = xOf(at, lane);
-  const near = marks.filter((mark) => Math.abs(mark.at - at) < NEAR_US);
+  const nearbyMarks = marks.filter((mark) => Math.abs(mark.at - at) < NEAR_US);
   const on = bars.filter(({ look }) => look !== 'owed');
   const box = [
-    ...near.sort((a, b) => Math.abs(a.at - at) - Math.abs(b.at - at)),
+    ...nearbyMarks.sort((a, b) => Math.abs(a.at - at) - Math.abs(b.at - at)),
     ...on.filter(({ from }) => Math.abs(from - at) < NEAR_US),
     ...on.filter(({ look }) => look !== 'fault'),
     ...on,

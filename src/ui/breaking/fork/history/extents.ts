@@ -32,13 +32,13 @@ export function layoutHorizontalExtents(history: LabelledRaceHistory, width: num
   const xOf = columnTimeScale(history, LANE_NAMES_WIDTH_PX, steps, width - OPEN_BAR_OVERHANG_PX - 8);
   const dotX = ({ card, at }: LabelledMark) => steps[card ?? -1] ?? xOf(at);
   const barExtents = history.bars.map((bar, i) => {
-    const own = history.marks.filter((mark) => mark.bar === i);
-    const x0 = steps[own.find(({ at }) => at === bar.from)?.card ?? -1] ?? xOf(bar.from, bar.lane);
+    const barMarks = history.marks.filter((mark) => mark.bar === i);
+    const x0 = steps[barMarks.find(({ at }) => at === bar.from)?.card ?? -1] ?? xOf(bar.from, bar.lane);
     const x1 =
       bar.to === null
         ? Math.max(xOf(history.end), steps.at(-1) ?? 0) + OPEN_BAR_OVERHANG_PX
         : Math.max(x0 + 3, xOf(bar.to, bar.lane));
-    return barExtent([x0, x1], own.map(dotX), labelWidth(bar.label), width);
+    return barExtent([x0, x1], barMarks.map(dotX), labelWidth(bar.label), width);
   });
   // A dot without a label needs no row of its own if a bar of its lane has room for it.
   const hostOf = (mark: LabelledMark) => {
@@ -75,8 +75,8 @@ function barExtent(
   const [lead, trail] = [hasDotAt(x0) ? DOT_PX : 0, hasDotAt(x1) ? DOT_PX : 0];
   const inside = x0 + lead + PADDING_PX;
   const after = Math.max(x1 + trail, x0 + lead) + PADDING_PX + 3;
-  const beside = after + w <= width - 4 ? after : x0 - lead - PADDING_PX - w;
-  const left = inside + w + PADDING_PX + trail <= x1 ? inside : beside;
+  const outsideX = after + w <= width - 4 ? after : x0 - lead - PADDING_PX - w;
+  const left = inside + w + PADDING_PX + trail <= x1 ? inside : outsideX;
   // Bars may follow each other without a gap, but labels need a margin.
   return {
     shape,

@@ -108,23 +108,23 @@ export function labelRaceHistory(
   const labels = history.bars.map((bar) => toDisplayText(labelOf(bar, history, names)));
   const bars = joined(history.bars, labels);
   const marks = cards.flatMap(({ at, process, events, isStep }, card): LabelledMark => {
-    const own = history.bars.findIndex(
+    const barIndex = history.bars.findIndex(
       (bar) =>
         bar.lane === process && bar.from === at && events.some((event) => isDeepEqual(event, bar.event)),
     );
     const label =
-      own >= 0 && history.bars[own]?.state !== 'closed'
+      barIndex >= 0 && history.bars[barIndex]?.state !== 'closed'
         ? ''
         : markOf(events.find((event) => markOf(event) !== ''));
     const ended = history.bars.findIndex(
       (bar) =>
         bar.lane === process && bar.to === at && events.some(({ kind }) => ENDED_BY[kind] === bar.state),
     );
-    const place = own >= 0 ? own : ended;
+    const place = barIndex >= 0 ? barIndex : ended;
     const isViolation = card === cards.length - 1 && origin.at - at <= AT_ONCE_US;
     const bar = label === '' && place >= 0 ? bars.findIndex(({ places }) => places.includes(place)) : null;
-    const look = isViolation ? 'harm' : 'event';
-    return { lane: process, at, card, label, bar, look: isStep ? 'step' : look };
+    const markStyle = isViolation ? 'harm' : 'event';
+    return { lane: process, at, card, label, bar, look: isStep ? 'step' : markStyle };
   });
   const tellDifference = (
     each: DifferenceWithRuleOn,
@@ -173,7 +173,7 @@ export function labelRaceHistory(
 }
 
 function labelOf(bar: RaceDiagramBar, { key }: RaceDiagramData, names: ForkFormatters): string {
-  const own: BarFormatters = {
+  const formatters: BarFormatters = {
     ...names,
     who: bar.lane,
     harmedKey: key,
@@ -182,7 +182,7 @@ function labelOf(bar: RaceDiagramBar, { key }: RaceDiagramData, names: ForkForma
   };
   return (
     forkStrings().history.bars[bar.state] as (event: RaceDiagramBar['event'], n: BarFormatters) => string
-  )(bar.event, own);
+  )(bar.event, formatters);
 }
 
 function joined(bars: readonly RaceDiagramBar[], labels: readonly string[]): LabelledBar[] {
@@ -204,9 +204,9 @@ function flightLabel(flight: RaceDiagramMessage): string {
   const name = [flight.kind, ...flight.types]
     .map((kind) => history.messages[kind])
     .find((each) => each !== undefined);
-  const plain = flight.kind.endsWith('response') ? messages.reply : messages.other;
+  const genericName = flight.kind.endsWith('response') ? messages.reply : messages.other;
   return isSlowMessage(flight)
-    ? history.onItsWay(name ?? plain, briefDuration(flight.at - flight.sentAt))
+    ? history.onItsWay(name ?? genericName, briefDuration(flight.at - flight.sentAt))
     : '';
 }
 

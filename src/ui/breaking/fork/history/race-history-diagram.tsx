@@ -28,7 +28,7 @@ export function RaceHistoryDiagram({
   const size = useSize(frame);
   const [w, h] = [size.w / scale, size.h / scale];
   const layout = useMemo(() => (w === 0 ? null : layoutHistory(history, w, h)), [history, w, h]);
-  const least = useMemo(
+  const minHeightPx = useMemo(
     () => (w === 0 ? LANE_PX * history.lanes.length : layoutHistory(history, w, 0).height),
     [history, w],
   );
@@ -41,7 +41,7 @@ export function RaceHistoryDiagram({
     )
     .join(' ');
   return (
-    <figure ref={frame} className="lanes" aria-label={name} style={{ minHeight: least * scale }}>
+    <figure ref={frame} className="lanes" aria-label={name} style={{ minHeight: minHeightPx * scale }}>
       {layout !== null && (
         <svg
           width={size.w}

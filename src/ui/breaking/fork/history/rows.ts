@@ -95,9 +95,9 @@ export function layoutLaneRows(history: LabelledRaceHistory, width: number, room
   });
   const placeMark = (mark: LabelledMark, extent: HorizontalExtent | undefined, top: number) => {
     if (extent === undefined) return [];
-    const placed = place(extent, mark.label, top, rows.get(barExtents[mark.bar ?? -1] ?? extent));
+    const placement = place(extent, mark.label, top, rows.get(barExtents[mark.bar ?? -1] ?? extent));
     const x = extent.text[0] > extent.shape[0] + DOT_PX ? extent.shape[0] + DOT_PX : extent.shape[1] - DOT_PX;
-    return { ...mark, ...placed, dot: { x, y: placed.box.y + barPx / 2 } };
+    return { ...mark, ...placement, dot: { x, y: placement.box.y + barPx / 2 } };
   };
   const marks = hosted.flatMap((mark, i) => placeMark(mark, markExtents[i], bandOf(mark.lane).top));
   const saved = green && {
