@@ -106,7 +106,10 @@ export class Raft {
     this.skipBcastCommit = settings.initial.skipBcastCommit;
   }
 
-  /** Sends a message with the current term. Append and vote responses, including rejections, wait for the disk. */
+  /**
+   * Sends a message with the current term, except that proposals and read requests carry none. Append and vote responses, including
+   * rejections, wait for the disk.
+   */
   send(m: Draft): void {
     const type = m.type;
     if (type !== 'MsgProp' && type !== 'MsgReadIndex') m.term = this.term;
@@ -151,7 +154,9 @@ export class Raft {
     return draft(type, this.id, to);
   }
 
-  /** Clears all state of the previous term or role. */
+  /**
+   * Enters `term` for a new role: resets the leader, timers, votes and progress. The peer's own vote is cleared only if the term changes.
+   */
   reset(term: number): void {
     if (this.term !== term) {
       this.term = term;

@@ -105,8 +105,8 @@ export class RaftLog {
   }
 
   /**
-   * Returns the last entry at or below `index` whose term is at most `term`. No entry in between can match a log that has `term` at
-   * `index`. A returned term of 0 means that the search left the log.
+   * Returns the last entry at or below `index` whose term is at most `term`. No later entry up to `index` can match a log that has `term`
+   * at `index`. A returned term of 0 means that the search left the log.
    */
   findConflictByTerm(index: number, term: number): { readonly index: number; readonly term: number } {
     for (let position = index; position > 0; position--) {

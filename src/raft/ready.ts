@@ -104,7 +104,7 @@ export function hasReady(r: Raft): boolean {
   return r.msgs !== null || hasWork(r);
 }
 
-/** True if there is work other than messages that may be sent at once. */
+/** True if there is any work besides sending `r.msgs`, the messages that need not wait for the disk. */
 export function hasWork(r: Raft): boolean {
   return (
     r.msgsAfterAppend !== null ||

@@ -97,8 +97,8 @@ function mayRelay(pr: Progress): boolean {
 }
 
 /**
- * True if the peer has responded in this quorum-check interval or the previous one. Each check clears `recentActive`, so that is not
- * enough.
+ * True if the peer has responded in this quorum-check interval or the previous one. `recentActive` alone would not do, since each check
+ * clears it.
  */
 export function isRecentlyActive(pr: Progress): boolean {
   return pr.recentActive || pr.relay?.wasActive === true;

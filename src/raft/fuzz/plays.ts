@@ -202,7 +202,7 @@ export function playJointCut(stage: FuzzCluster, votesCarryCommit: boolean): boo
   stage.observe(leader);
   for (let i = 0; i < 400 && leader.raw.config.outgoing.length === 0; i++) stage.randomSteps(1);
   if (leader.raw.role !== 'leader') return true;
-  // The leader's side has all new voters, and sometimes one of the old voters.
+  // The leader's side has all added voters, and sometimes one more of the old voters.
   const keptVoterId = rng.chance(1, 4) ? old[rng.below(old.length)] : leader.id;
   const side = (id: number) => (id !== leader.id && id !== keptVoterId && old.includes(id) ? 1 : 0);
   stage.split((peer) => side(peer.id));
@@ -256,7 +256,7 @@ export function playLateRelay(stage: FuzzCluster): void {
   const logTerm = agent.raw.termAt(index);
   if (old.raw.role !== 'leader' || old.raw.term !== term || old.raw.termAt(index) !== logTerm) return;
   const head = { term, index: after, logTerm: agent.raw.termAt(after) };
-  // The agent has compacted that entry, so its term is unknown here, and a real leader always sends the term.
+  // Give up if the agent has compacted the entry at `after`: its term is then unknown here, and a real leader always sends the term.
   if (head.logTerm < 0) return;
   const responses = [makeMessage('MsgApp', old.id, target.id, head)];
   agent.fetchesBlocked = true;
