@@ -547,7 +547,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   private keepSweeping(ctx: ActorContext): void {
     if (this.sweeping) return;
     this.sweeping = true;
-    // A call to PD has a shorter timeout, and a sweep must run in the second half of it.
+    // A sweep must also run in the second half of a PD call's timeout, to set the timer that ends the call (`PdLink.checkOverdue`).
     const everyUs = Math.min(this.client.rpcTimeoutUs / SWEEPS_PER_TIMEOUT, pdTimeoutUs(this.client) / 2);
     ctx.setTimer(Math.ceil(everyUs), SWEEP);
   }

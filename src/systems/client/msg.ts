@@ -23,7 +23,7 @@ export interface ClientStatement extends Message {
   readonly typed: string;
 }
 
-/** Stops the bank workload from starting transactions, even after a restart, because its cluster becomes the standby. */
+/** Stops the client's workloads, even after a restart, because its cluster becomes the standby. A `counter` workload ignores this. */
 export interface ClientStop extends Message {
   readonly kind: 'client.stop';
 }

@@ -53,8 +53,8 @@ export interface OperationKind {
   begin(slot: Slot, host: OperationHost, ctx: ActorContext): void;
   onAnswer(slot: Slot, call: Call, answer: Answer, host: OperationHost, ctx: ActorContext): void;
   /**
-   * Handles a call that was given up, because its deadline passed or the store that it was `pinned` to rejected it. `error` is the reason,
-   * and `slot.undetermined` is true if an attempt may have been executed.
+   * Handles a call that was given up, because its deadline passed, its error is final, or it may not be retried (`pinned`, `onceOnly`).
+   * `error` is the reason, and `slot.undetermined` is true if an attempt may have been executed.
    */
   onGaveUp(slot: Slot, call: Call, error: ClientFailure, host: OperationHost, ctx: ActorContext): void;
   /** Handles a call that was not sent because its keys are in several Regions. `range` is the range of the first key's Region. */

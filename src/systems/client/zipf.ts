@@ -63,7 +63,7 @@ function find(table: Int32Array, end: number, draw: number): number {
 }
 
 /**
- * A Zipfian distribution whose popular records are scattered by a hash. The hottest gets 3.78 % of the draws, for any number of records.
+ * A Zipfian distribution whose popular records are scattered by a hash. The first rank gets 3.78 % of the draws, for any number of records.
  */
 export class ScrambledZipfian {
   private readonly table = cumulative(RANKS, ZETA_OF_ALL_RANKS);

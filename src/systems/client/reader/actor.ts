@@ -111,7 +111,7 @@ export class ReaderActor extends ClientActor {
   }
 
   override timer(timer: Timer, ctx: ActorContext): void {
-    // A wait for PD has no error of its own until the read is given up.
+    // A read that waits for PD gets no error until it is given up, so each sweep records one for the statistics if a read is late.
     if (timer.kind === 'client.sweep') this.recordPdWait(ctx);
     if (timer.kind === POLL.kind) this.poll(ctx);
     else if (timer.kind === 'client.next' && this.reads.isTooEarly(ctx.monotonicUs()))
@@ -177,7 +177,7 @@ export class ReaderActor extends ClientActor {
     const { oracle } = this;
     const slot = this.callerOf(caller);
     oracle.onTso(ts, ctx.monotonicUs());
-    // The member that sent the timestamp is serving, so it will return the read state before the first route.
+    // The PD member that sent the timestamp is serving. If asked now, it returns the read state before the read has its first route.
     if (!oracle.hasReadState) this.askState(ctx);
     if (caller === POLLER) this.isPollingTso = false;
     else if (!isStaleRead(slot)) this.startAt(slot, ts, ctx);
@@ -189,7 +189,10 @@ export class ReaderActor extends ClientActor {
     super.onTs(slot.index, ts, ctx);
   }
 
-  /** Starts a stale read. It backdates `startedUs` to when `ts` was current, because a transaction derives the time from those two. */
+  /**
+   * Starts a stale read. It backdates `startedUs` to when `ts` was current, because a transaction estimates the current time as its start
+   * ts plus the time since `startedUs`.
+   */
   private startStaleRead(slot: Slot, ts: Ts, ctx: ActorContext): void {
     const nowUs = ctx.monotonicUs();
     this.startAt(slot, ts, ctx);

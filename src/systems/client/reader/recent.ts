@@ -1,6 +1,9 @@
 import type { ReadRow } from '../../../model/read-rows.ts';
 
-/** The number of finished reads that are kept: more than a picture needs, and as many as the chart samples in a tenth of a second. */
+/**
+ * The number of finished reads that are kept. It is more than the page draws at once, and the most that the chart of reads samples in a
+ * tenth of a second.
+ */
 const ENDED_KEPT = 12;
 
 /** The reads in progress and the most recently finished ones, for display. Nothing in the run depends on them. */

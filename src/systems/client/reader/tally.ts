@@ -10,7 +10,7 @@ export interface Outage {
   readonly cause: ClientFailure | null;
 }
 
-/** A {@link Outage} that has not ended. Each error is charged with the time since the previous error. Immutable. */
+/** An {@link Outage} that has not ended. Each error is charged with the time since the previous error. Immutable. */
 interface OpenOutage {
   readonly sinceUs: number;
   readonly lastErrorUs: number;

@@ -93,7 +93,7 @@ export class LocksWorkload extends Workload {
     return copy;
   }
 
-  /** True if the thread holds or may hold its lock, which it must release before it stops. */
+  /** True if the thread holds or may hold its lock, which it must release before a lower load factor stops it. */
   protected override mustContinue(thread: number): boolean {
     const { held, unconfirmedValue } = this.viewOf(thread);
     return held !== '' || unconfirmedValue !== '';
