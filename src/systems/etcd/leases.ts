@@ -7,7 +7,7 @@ export interface Lease {
   readonly owner: ProcessId;
   /** The expiry time on this member's monotonic clock. It is not durable: after a restart, every lease gets its full TTL again. */
   readonly expiresAtUs: number;
-  /** True if the lease's revocation is being written to the log, so that it can no longer be renewed. */
+  /** True if the lease has expired and its revocation is being written to the log, so that it can no longer be renewed. */
   readonly ending: boolean;
 }
 
@@ -15,8 +15,10 @@ export interface Lease {
  * The leases of an etcd member. Each goes through these states:
  *
  *     grant ──> live ──keep-alive──> live (expiry moved)
- *                │ expired, or revoke requested
+ *                │ expired
  *                └──> ending ──durable──> deleted, with its keys
+ *
+ * A lease that a client revokes stays live until the revocation is durable, and is then deleted.
  */
 export class LeaseTable {
   private nextId = 1;

@@ -42,7 +42,7 @@ export interface EtcdMemberOptions {
 const TICK: Timer = { kind: 'etcd.tick' };
 /** The minimum ticks per election timeout. Real etcd refuses to start with fewer (etcd: server/embed/config.go). */
 const TICKS_PER_ELECTION_MIN = 5;
-/** A request times out after 5 s plus two election timeouts (etcd: server/config/config.go, ReqTimeout). */
+/** A request times out after this many ticks, 5 s by default, plus two election timeouts (etcd: server/config/config.go, ReqTimeout). */
 const REQUEST_TICKS = 10;
 /** The number of election timeouts without a leader after which a member ends its watches (etcd: …/v3rpc/interceptor.go). */
 const LEADERLESS_TIMEOUTS = 3;
