@@ -56,8 +56,8 @@ export class PdServer implements Actor {
   readonly pd: PdActor;
   readonly etcd: EtcdMember;
   /**
-   * Requests that wait until this process first finds a leader, because it accepts no client connections before that (etcd:
-   * server/embed/serve.go). Null afterwards.
+   * Requests to PD that wait until this process first knows PD's leader, because it accepts no client connections before that
+   * (etcd: server/embed/serve.go). Null afterwards.
    */
   private earlyRequests: readonly EarlyRequest[] | null = [];
 
