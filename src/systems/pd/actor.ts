@@ -181,7 +181,7 @@ export class PdActor implements Actor {
 
   private serve(from: ProcessId, message: Message, ctx: ActorContext): void {
     const request = message as PdMessage;
-    // The lease has expired, so a new leader may already have announced a later safe point.
+    // Do not answer readers once the lease has expired, because a new leader may already have announced a later GC safe point.
     if (request.kind === 'pd.get-read-state' && ctx.monotonicUs() >= this.tso.leaseUntilUs) return;
     if (request.kind === 'pd.tso-request') this.tso.onRequest(from, request, ctx);
     else this.service.serve(from, request, ctx);
@@ -247,7 +247,7 @@ export class PdActor implements Actor {
 
   /* ---- leadership ---------------------------------------------------------------------------------- */
 
-  /** Reports whether this member now leads the embedded etcd. */
+  /** Passes on to the election whether this member now leads the embedded etcd. */
   onEtcdLeaderChanged(here: boolean, ctx: ActorContext): void {
     if (this.election !== null && this.election.mayLead !== here)
       this.election.onEtcdLeaderChanged(here, ctx);
@@ -318,7 +318,7 @@ export class PdActor implements Actor {
  */
 const SAVE_TIMEOUT_US_PER_MS = 2_400;
 
-/** True if a non-leader should reply with `pd.not-leader`. Periodic reports and other services' responses get no reply. */
+/** True if a non-leader should reply with `pd.not-leader`. Store heartbeats, safe ts reports and other services' messages get no reply. */
 function isRequest(message: Message): boolean {
   return (
     message.kind !== 'pd.store-heartbeat' &&

@@ -38,7 +38,7 @@ const EVICT_SCORE = 100;
 /** The store that evict-slow-store keeps free of leaders. */
 export interface SlowStore {
   readonly store: StoreId;
-  /** The time at which the store stopped being slow (monotonic µs), or null while it is slow. */
+  /** The time since which the store's slow score has been back at 1 (monotonic µs), or null while it is higher. */
   readonly recoveredSinceUs: number | null;
 }
 

@@ -82,8 +82,8 @@ export function stalledStores(
 }
 
 /**
- * Returns why the rule checker is stuck. It looks at the Regions with a peer on an Offline store, or else at all Regions. Returns null
- * if the checker has work in progress, has nothing to do, or only waits for a store limit.
+ * Returns why the rule checker is stuck. It looks at the Regions with a peer on an Offline store, or at all Regions if no Region has such a
+ * peer. Returns null if the checker has work in progress, has nothing to do, or only waits for a store limit.
  */
 export function obstacleOf(
   picture: SchedulingState,

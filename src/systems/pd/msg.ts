@@ -95,7 +95,10 @@ export type Step =
       readonly toStore: StoreId;
       /** If set, the leader chooses its successor among these stores, and `toStore` is only PD's guess. */
       readonly candidates?: readonly StoreId[];
-      /** If set, the step is finished once any store other than this one leads. This store is about to lose its vote. */
+      /**
+       * The store that must not lead, usually because it is about to lose its vote. If set, the step is finished once any other store
+       * leads.
+       */
       readonly awayFrom?: StoreId;
     }
   /** Splits at the encoded `splitKeys`. With no keys, the store splits in the middle of the Region's data. */
@@ -107,7 +110,7 @@ export type Step =
       readonly store: StoreId;
       readonly peer: PeerId;
     }
-  /** Enters a joint configuration in which `promote` become voters and `demote` learners. PD also requests leaving it. */
+  /** Enters a joint configuration in which `promote` become voters and `demote` learners. A separate `leave-joint` step leaves it. */
   | {
       readonly type: 'enter-joint';
       readonly promote: readonly PeerLocation[];
@@ -265,7 +268,10 @@ export interface UpdateSafePointResponse extends Message {
   readonly refused: boolean;
 }
 
-/** A store's request for the GC safe point. It also reports the oldest lock in the store's Regions, or TS_MAX if there is none. */
+/**
+ * A store's request for the GC safe point. It also reports the start ts of the store's oldest lock that is not pessimistic, or TS_MAX if it
+ * has no such lock.
+ */
 export interface GetGcSafePoint extends Message {
   readonly kind: 'pd.get-gc-safe-point';
   readonly store: StoreId;
@@ -278,8 +284,8 @@ export interface GetGcSafePointResponse extends Message {
 }
 
 /**
- * Reports the lowest safe ts of a store's replicas, or TS_ZERO. Like the two read-state messages, it is used only in a cluster with
- * readers.
+ * Reports the lowest safe ts of a store's replicas, or TS_ZERO if no replica has one. Like `GetReadState` and its response, it is used only
+ * in a cluster with readers.
  */
 export interface ReportSafeTs extends Message {
   readonly kind: 'pd.report-safe-ts';

@@ -8,7 +8,7 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { Order, Step } from './msg.ts';
 import { isOrder, orderRefusal } from './placement.ts';
 
-/** The kind of an operator. Each kind has its own schedule limit. */
+/** The kind of an operator. Each kind but `admin` and `joint` has its own schedule limit. */
 export type OperatorKind = 'admin' | 'joint' | 'leader' | 'region' | 'replica' | 'merge' | 'hot-region';
 
 /** PD's immutable record of one Region. */

@@ -171,7 +171,8 @@ export class Patrol {
     const rng = ctx.rng('patrol');
     const pick = (count: number): number => (count === 0 ? 0 : rng.below(count));
     for (const [name, balance] of balancers())
-      // PD's shortest interval for hot Regions is a second (pd: pkg/schedule/schedulers/hot_region.go).
+      // The hot-region scheduler runs only in patrols, since PD's shortest interval for it is a second
+      // (pd: pkg/schedule/schedulers/hot_region.go).
       if (picture.isOn(name) && (isPatrol || name !== 'hot-region'))
         this.actOn(name, balance(info(), pick), around, ctx);
     if (picture.isOn('evict-slow-store') && picture.slow === null)

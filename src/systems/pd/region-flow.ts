@@ -3,7 +3,7 @@ import type { RegionHeartbeat } from './msg.ts';
 
 /** The immutable traffic statistics of one Region. */
 export interface Flow {
-  /** Keys written and read per second, as of the newest heartbeats. */
+  /** Written keys plus read requests per second, smoothed over the newest heartbeats. */
   readonly opsPerS: number;
   /** Keys written between the two newest heartbeats. */
   readonly writtenKeys: number;

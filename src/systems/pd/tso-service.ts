@@ -25,7 +25,7 @@ export interface TsoTimer {
   readonly leaderTerm: number;
 }
 
-/** Answers timestamp requests from an allocator whose window is on PD's disk. */
+/** Answers timestamp requests from an allocator whose window is saved on PD's disk, or in etcd if PD has several members. */
 export class TsoService {
   private readonly config: PdConfig;
   private readonly cluster: ClusterName;
