@@ -4,7 +4,7 @@ import type { ClientConfig } from '../../model/config.ts';
 import { US_PER_MS } from '../../model/time.ts';
 
 /**
- * The kinds of backoff before a retry (client-go: config/retry/config.go). Each operation counts each kind separately: the n-th wait of a
+ * The kinds of backoff before a retry (client-go: config/retry/config.go). Each call counts each kind separately: the n-th wait of a
  * kind is `min(cap, base · 2ⁿ)`. With equal jitter, half of the wait is fixed and half is random.
  */
 export const BACKOFFS = [
@@ -56,7 +56,7 @@ function policyOf(kind: Backoff, config: ClientConfig): Policy {
   }
 }
 
-/** Returns the backoff time in µs. `before` is the number of this operation's earlier backoffs of this kind. */
+/** Returns the backoff time in µs. `before` is the number of earlier backoffs of this kind. */
 export function backoffUs(kind: Backoff, before: number, config: ClientConfig, rng: Rng): number {
   assert(before >= 0, `backoff count ${before}`);
   const { baseUs, capUs, jitter } = policyOf(kind, config);

@@ -17,11 +17,11 @@ export interface CallSpec {
   readonly encodedKey: string;
   /** The message without `request`, `call`, `region` and `epoch`, which every attempt fills in. */
   readonly body: Message;
-  /** True if the request changes nothing, so that a lost response leaves no outcome undetermined. */
+  /** True if a lost response leaves no outcome undetermined, as for a read. */
   readonly readOnly: boolean;
   /**
    * All encoded keys of the request, if it has several. If they are not all in one Region, the call is not sent, and its operation replaces
-   * it with others (`onScattered`).
+   * it with others (`ClientHost.onSpansRegions`).
    */
   readonly keys?: readonly string[];
   /** An id that the operation chooses, to recognise the call. */

@@ -42,11 +42,14 @@ export interface ClientHost {
   onTs(caller: number, ts: Ts, ctx: ActorContext): void;
   /** Called when PD has given no timestamp by the caller's deadline. */
   onNoTs(caller: number, ctx: ActorContext): void;
-  /** Called when an attempt has failed and is to be retried. */
+  /** Called when an attempt has failed with an error that is retried. The call is still given up if its backoff would pass the deadline. */
   onRetry(call: Call, error: ClientFailure, ctx: ActorContext): void;
   /** Passes `timer` back to the client after `us` microseconds. */
   wake(us: number, timer: ClientTimer, ctx: ActorContext): void;
-  /** Returns the store and extra message fields for the next attempt, or null if no replica is left to try. The default is `leader`. */
+  /**
+   * Returns the store and extra message fields for the next attempt, or null if no replica is left to try. Without this method, every
+   * attempt goes to `leader`.
+   */
   choose?(call: Call, leader: Target, ctx: ActorContext): Choice | null;
   /** Called when an attempt is sent to a store. */
   onSent?(call: Call, ctx: ActorContext): void;

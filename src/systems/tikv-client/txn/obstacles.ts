@@ -20,7 +20,7 @@ import type { TxnWork } from './work.ts';
  *
  *     KeyIsLocked ─▶ resolve ─┬─ ended, and its locks are resolved ─▶ try again
  *                             ├─ alive, pushed above this reader's ts ─▶ bypass the lock
- *                             └─ alive ─▶ sleep, unless it asks for a pessimistic lock ─▶ try again
+ *                             └─ alive ─▶ sleep, unless the blocked request is for a pessimistic lock ─▶ try again
  */
 
 /** The next step for a blocked key: wait for a response or timer, retry the key, or give up at the deadline. */

@@ -7,7 +7,7 @@ import type { TxnWrite } from './host.ts';
 import type { LockResolution } from './lock-resolution.ts';
 import type { CommitOptions } from './sizes.ts';
 
-/** A key that is being read, or a batch of keys that is being locked, committed or rolled back. Immutable. */
+/** A key that is being read, or a batch of keys that is being locked, prewritten, committed or rolled back. Immutable. */
 export interface Item {
   /** The key of a read, or the first key of a batch. */
   readonly key: string;
