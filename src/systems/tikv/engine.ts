@@ -92,7 +92,7 @@ export class KvEngine {
     return new EngineSnapshot(this.tree.snapshot(), txn, appliedIndex);
   }
 
-  /** Visits entries of a range in key order until `visit` returns false. */
+  /** Visits a range of the `default` column family in key order until `visit` returns false. */
   scan(range: KeyRange, visit: (storageKey: string, storageValue: string) => boolean): void {
     scanTree(this.tree, range.startKey, range.endKey, visit);
   }

@@ -28,13 +28,13 @@ interface Garbage {
   readonly isPut?: boolean;
 }
 
-/** Asks PD for the GC safe point, and reports the start ts of this store's oldest lock (TiKV, GcManager). */
+/** Asks PD for the GC safe point, and reports the start ts of this store's oldest prewrite lock (TiKV, GcManager). */
 export function pollSafePoint(s: Store, ctx: ActorContext): void {
   const { storeId, engine } = s;
   let oldestLock = TS_MAX;
   engine.scanCf('lock', { startKey: '', endKey: '' }, (_, bytes) => {
     const { type, startTs } = decodeLock(bytes);
-    // A pessimistic lock can be resolved without a write record. While its transaction is alive, the client holds the safe point back.
+    // Skip pessimistic locks: they can be resolved without a write record, and the client of a live transaction holds the safe point back.
     if (type !== 'pessimistic') oldestLock = minTs(oldestLock, startTs);
     return true;
   });

@@ -23,7 +23,7 @@ export class ConcurrencyManager {
    * in flight twice. Timestamps are taken in ascending order, so the first guard has the minimum.
    */
   private guards = new InFlightMap<Ts, KeyGuard>();
-  /** The locks of async commits that are not applied yet, by encoded key. They are few, and not ordered by ts. */
+  /** The locks of async and one-phase commits that are not applied yet, by encoded key. They are few, and not ordered by ts. */
   private readonly txn = new Map<string, { readonly guard: KeyGuard; readonly lock: Lock }>();
   /** The largest timestamp of any read or resolved ts so far (TiKV's max_ts). */
   maxTs: Ts = TS_ZERO;

@@ -37,7 +37,7 @@ export interface LeaderInfo {
   readonly peer: PeerId;
   readonly term: number;
   readonly epoch: RegionEpoch;
-  /** The leader's safe ts; only in a cluster with readers. */
+  /** The leader's safe ts; only in a cluster with a `reads` workload. */
   readonly safe?: SafePair;
 }
 
@@ -81,7 +81,7 @@ export interface WantRollback extends Message {
 export interface GcPeer extends Message {
   readonly kind: 'raft.gc-peer';
   readonly region: RegionId;
-  /** All peers up to this id were removed. Peer ids are never reused. */
+  /** The Region's peers on the receiving store were removed, up to this id. Peer ids are never reused. */
   readonly peer: PeerId;
   readonly store: StoreId;
   /** The Region that `region` was merged into. The peer is kept while the target's peer on its store may still absorb it. */
@@ -104,7 +104,7 @@ export interface PreTransfer extends Message {
   readonly term: number;
   /** Last index of the leader's log. */
   readonly index: number;
-  /** The index of the entry with the leader's pessimistic locks. The target replies only after it has applied that entry. */
+  /** The index of the entry with the leader's pessimistic locks, or 0. The target replies only after it has applied that entry. */
   readonly mustApply: number;
 }
 
@@ -138,8 +138,8 @@ export interface HibernateAnswer extends Message {
 /* ---- Region errors, with the real names ---------------------------------------------------------------- */
 
 /**
- * Marks an error for a proposed write whose outcome the peer never learned: the write may be committed. A real store returns the same two
- * errors without this flag (docs/protocols/raw-writes.md#lost-answers).
+ * Marks an error for a proposed write whose outcome the peer never learned: the write may be committed. A real store returns RegionNotFound
+ * and StaleCommand without this flag (docs/protocols/raw-writes.md#lost-answers).
  */
 interface MaybeCommitted {
   readonly undetermined?: boolean;
@@ -162,7 +162,7 @@ export type RegionError =
   /** A stale read is above this replica's safe ts. */
   | { readonly type: 'DataIsNotReady'; readonly safeTs: Ts }
   | { readonly type: 'FlashbackInProgress' }
-  /** Raft dropped the proposal because a leader transfer is in progress. Real TiKV returns an error with only a message. */
+  /** The proposal was dropped because of a leader transfer, or by a forced leader. Real TiKV returns an error with only a message. */
   | { readonly type: 'ProposalDropped' }
   /** A later writer has taken over (R-FENCE). Real TiKV has no such error. */
   | { readonly type: 'Fenced'; readonly scope: string };
@@ -180,7 +180,10 @@ export interface RawWrite extends Message {
   readonly call: number;
   readonly region: RegionId;
   readonly epoch: RegionEpoch;
-  /** The pairs, with user keys. A null `value` deletes. `sourceTs` is 0 except on the second cluster (hidden ground truth). */
+  /**
+   * The pairs, with user keys. A null `value` deletes. `sourceTs` is the original timestamp of a pair copied from another cluster, else
+   * TS_ZERO. The store only traces it, for the checks.
+   */
   readonly pairs: readonly RawPair[];
   /** The writer's fencing token: only the newest token of a scope may write (R-FENCE). Absent for ordinary clients. */
   readonly fence?: Fence;

@@ -63,7 +63,10 @@ export function electionLeftUs(s: Store, { raft, missedTicks }: Peer, nowUs: num
   return Math.max(0, laterTicks) * s.options.config.raft.tickUs + Math.max(0, s.nextTickUs - nowUs);
 }
 
-/** True if the leader may fail to renew its lease. An idle leader renews late, so missing heartbeat responses show this earlier. */
+/**
+ * True if the leader may fail to renew its lease: a renewal is overdue, or no quorum has responded to recent heartbeats. The heartbeats
+ * give the earlier warning, since an idle leader renews its lease late.
+ */
 function isLeaseAtRisk(s: Store, peer: Peer, nowUs: number): boolean {
   if (peer.renewal !== null && nowUs - peer.renewal.startedUs >= LONG_WAIT_US) return true;
   const { heartbeatTicks, tickUs, leaderLeaseUs } = s.options.config.raft;

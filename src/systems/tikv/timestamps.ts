@@ -46,7 +46,7 @@ export const PD_TIMEOUT_US = 2_000_000;
 
 /**
  * The store's causal timestamp provider and its calls to PD, of which one is in flight at a time. The cache is renewed in the background,
- * and flushed on a new leadership, a merge and a backup. In the first generation (`clock` is not null) the timer only refreshes a hybrid
+ * and flushed on a new leadership, a merge and a backup. In generation `hlc` (`clock` is not null) the timer only refreshes a hybrid
  * clock and nothing is ever flushed. A store without raw keys, or with `causalTs.cache` off, caches nothing, and asks PD for each timestamp
  * that it needs.
  */
@@ -66,7 +66,7 @@ export class StoreTimestamps {
   private readonly pd: PdMembers;
   private readonly waiters = new Map<number, TsWaiter>();
   private nextWaiter = 1;
-  /** True once the first batch of timestamps has arrived. The store serves writes only from then on. */
+  /** True once the first batch of timestamps has arrived. Until then, each periodic renewal is a flush. */
   ready = false;
 
   constructor(config: SystemConfig, rules: RuleSet, pd: PdMembers, caches = true) {

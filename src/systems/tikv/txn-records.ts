@@ -30,7 +30,7 @@ export interface Lock {
   readonly minCommitTs: Ts;
   /** The inlined value. Null if the value is in the `default` column family, or if there is none. */
   readonly shortValue: string | null;
-  /** Encoded keys of the secondaries, in the primary's lock of an asynchronous commit; null otherwise. */
+  /** For an async commit: the encoded keys of the secondaries in the primary's lock, and empty in the other locks. Null otherwise. */
   readonly secondaries: readonly string[] | null;
   readonly asyncCommit: boolean;
   /** The id of the cluster that a changefeed copied the write from (txn_source). Absent if an application wrote it. */

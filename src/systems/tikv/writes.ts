@@ -10,7 +10,7 @@ const DELETED = -1;
 
 /** A fixed-size page of consecutive writes. */
 class WritesPage {
-  /** For each write: the index of its value's page in `held` and the offset in that page, as one number; or `DELETED`. */
+  /** For each write: the index of its value's page in `stringPages` and the offset in that page, as one number; or `DELETED`. */
   readonly values = new Int32Array(PAGE);
   /** For each write, the position of the previous write to its key. Null if every write on this page is its key's first. */
   earlier: Int32Array | null = null;

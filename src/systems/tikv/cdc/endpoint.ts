@@ -143,7 +143,7 @@ export class CdcEndpoint implements RaftstoreObserver {
 
   onRegionChanged(region: Region, change: RegionChange, ctx: ActorContext): void {
     if (change !== 'split' && change !== 'commit-merge') return;
-    // A scan for an outdated epoch would only waste a thread (tikv#15947).
+    // If no subscription has its snapshot yet, end them all: a scan for an outdated epoch would only waste a thread (tikv#15947).
     if (this.subscriptions(region.id).some((d) => d.state !== 'uninitialized')) return;
     this.end(region.id, { type: 'RegionNotFound' }, ctx);
   }

@@ -14,7 +14,7 @@ import type { Peer } from './peer.ts';
 import { applySplit } from './split.ts';
 import type { Store } from './state.ts';
 
-/** Commands that change Regions. */
+/** A command that changes a Region's range or membership, or compacts its log. */
 export type AdminCommand = Exclude<Command, WriteCommand | TxnCommand>;
 
 export function applyAdmin(

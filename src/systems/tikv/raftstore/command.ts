@@ -114,11 +114,11 @@ export interface CompactLogCommand extends CommandBase {
   readonly upTo: number;
 }
 
-/** A write with its timestamp, passed from the storage layer to the raftstore to be proposed. */
+/** A write that the storage layer passes to the raftstore. A raw write has its timestamp by then, unless `Store.stampsAtPropose`. */
 export interface PendingWrite extends Caller {
   /** The id of the atomic command that waits for this write, or 0 for a plain write. */
   readonly atomic: number;
-  /** The term in which the write got its timestamp. With `version`, it forms the request's header (R-TERM-CHECK). */
+  /** The peer's term when the storage layer queued the write. With `version`, it forms the request's header (R-TERM-CHECK). */
   readonly term: number;
   readonly version: number;
   readonly command: WriteCommand | TxnCommand;
@@ -138,7 +138,7 @@ export interface ProposalWork {
   readonly write: PendingWrite;
 }
 
-/** A timestamped write that the storage layer's worker passes to the raftstore (docs/protocols/raw-writes.md#steps-of-a-raw-write, S5). */
+/** A write that the storage layer's worker passes to the raftstore (docs/protocols/raw-writes.md#steps-of-a-raw-write, S5). */
 export interface StorageWork extends ProposalWork {
   readonly kind: 'storage';
   /** Without R-LOCK-BEFORE-TS, the ts with which the memory lock is taken only at this step. TS_ZERO if no lock is to be taken here. */

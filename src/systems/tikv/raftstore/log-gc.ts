@@ -22,10 +22,10 @@ export function collectLog(s: Store, peer: Peer, ctx: ActorContext): void {
   s.touch(peer, ctx);
 }
 
-/** The number of entries that a compaction leaves in the log. Without this threshold, each compaction would trigger the next. */
+/** A log of at most this many entries is not compacted. Each compaction appends an entry, and would otherwise trigger the next. */
 const MIN_LOG_ENTRIES = 3;
 
-/** Returns the index one above that to which the log may be compacted, or 0 if it is too early to compact (TiKV `on_raft_gc_log_tick`). */
+/** Returns the first index that the log must keep, or 0 if it is too early to compact (TiKV `on_raft_gc_log_tick`). */
 function compactIndex(s: Store, peer: Peer, ctx: ActorContext): number {
   const { logGcThreshold, logGcCountLimit, logGcSizeLimitBytes } = s.options.config.raft;
   const first = peer.storage.firstIndex();

@@ -63,7 +63,7 @@ function answerWithoutReplica(s: Store, item: RegionRaftMessage, ctx: ActorConte
     sendGc(s, item.region, item.fromPeer, item.fromStore, ctx);
 }
 
-/** Passes a message to Raft. In a cluster with readers, the replica-read service may first change or withhold a read index message. */
+/** Passes a message to Raft. The replica-read service, if the store has one, may first change or withhold a read index message. */
 function step(
   { replicaReads }: Store,
   peer: Peer,

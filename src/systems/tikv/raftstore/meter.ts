@@ -78,7 +78,7 @@ function payloadOf(entries: RaftMessage['entries']): number {
 
 /**
  * An agent's action other than forwarding entries immediately: reading entries from disk, finishing such a read after their leader was
- * deposed, sending a snapshot to a neighbour, or refusing to send one.
+ * deposed, sending a snapshot to a peer in its zone, or refusing to send one.
  */
 export type AgentAction = 'disk-read' | 'late-read' | 'snapshot' | 'snapshot-refused';
 
@@ -87,7 +87,7 @@ export class Meter {
   readonly stores = new Map<StoreId, StoreTraffic>();
   /** The number of entries that this store's leaders appended. */
   entries = 0;
-  /** The number of messages within the store that notified a peer of zones. */
+  /** The number of zone tables passed to peers that keep their own: one per peer for each reply from PD. */
   zoneNews = 0;
   /** The number of times that this store's agents took each action. */
   readonly actions = new Map<AgentAction, number>();

@@ -26,7 +26,7 @@ export interface RaftstoreObserver {
   ): void;
   onRoleChanged(region: RegionId, role: RaftRole, leaderStore: StoreId, ctx: ActorContext): void;
   onRegionChanged(region: Region, change: RegionChange, ctx: ActorContext): void;
-  /** Called when the peer is destroyed on this store, after a merge or its removal. */
+  /** Called when the peer is destroyed on this store, after a merge, its removal, or another Region's snapshot of its range. */
   onRegionDestroyed(region: RegionId, ctx: ActorContext): void;
 }
 

@@ -82,8 +82,8 @@ export function checkSize(s: Store, peer: Peer, ctx: ActorContext): void {
 const maxSize = (splitSize: number): number => (splitSize * 3) / 2;
 
 /**
- * Returns the user keys that cut parts of the split size off the Region's start. The last part is between half the split size and the
- * maximum size. Every entry is assumed to have the average size.
+ * Returns the encoded keys that cut parts of the split size off the Region's start. The last part is between half the split size and the
+ * maximum size, unless `cutsMax` is reached. Every entry is assumed to have the average size.
  */
 function sizedParts(s: Store, peer: Peer, splitSize: number, cutsMax: number): string[] {
   const entryBytes = peer.bytes / Math.max(1, peer.keys);
@@ -139,7 +139,8 @@ function askSplit(
 }
 
 /**
- * Returns the user key in the middle of the Region's data, so that a key's versions stay together. Returns none with fewer than two keys.
+ * Returns the encoded key in the middle of the Region's data, without a timestamp, so that a key's versions stay together. Returns none if
+ * the Region has fewer than two keys.
  */
 function middleKey(s: Store, peer: Peer): string[] {
   const half = Math.floor(peer.keys / 2);

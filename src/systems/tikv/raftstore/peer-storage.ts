@@ -18,7 +18,7 @@ export interface RegionSnapshot extends Payload {
   readonly size?: { readonly bytes: number; readonly keys: number };
 }
 
-/** Creates the durable Raft storage of one peer. As in TiKV, data snapshots are made on demand, before the next poll. */
+/** Creates the durable Raft storage of one peer. As in TiKV, data snapshots are made on demand, at the peer's next poll. */
 export function makePeerStorage(): MemoryStorage {
   const storage = new MemoryStorage();
   storage.snapshotsOnDemand = true;

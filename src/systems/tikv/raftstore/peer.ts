@@ -43,7 +43,7 @@ export interface LoadSample {
   readonly keys: readonly string[];
 }
 
-/** A read or a CDC registration waiting for its read index to be applied. */
+/** A read, a write or a CDC registration that waits for a read index to confirm the leadership. */
 export interface PendingRead {
   readonly context: string;
   readonly startedUs: number;
@@ -105,14 +105,14 @@ export interface SentSnapshot {
   readonly term: number;
   /** The time at which the snapshot was fully sent (monotonic µs). Null while it is queued or being sent. */
   readonly sentUs: number | null;
-  /** True if a neighbour of the receiver was asked to send the snapshot. The neighbour reports no progress. */
+  /** True if an agent in the receiver's zone was asked to send the snapshot. The agent reports no progress. */
   readonly delegated?: true;
 }
 
 /**
  * One replica of a Region on this store: its raft node, its apply state, and its pending requests.
  *
- *     durable (on disk or in the engine): storage, region, applied, mergeState, removed
+ *     durable (on disk or in the engine): storage, region, appliedIndex, appliedTerm, mergeState, removed, keys, bytes, maxTs, maxTsFrom
  *     volatile (gone after a crash):      everything else
  *
  * A store has thousands of peers, so their maps are null while empty, to save memory.
@@ -155,7 +155,7 @@ export class Peer {
   reportedPending: readonly PeerId[] = SHARED_EMPTY_LIST;
   /** The removed members that have not yet confirmed their destruction. Durable. */
   removed: readonly { readonly id: PeerId; readonly store: StoreId }[] = SHARED_EMPTY_LIST;
-  /** By peer, the time of the last heartbeat response that this leader received (monotonic µs). */
+  /** By peer, the time of the last heartbeat response that this leader received, or else of its election (monotonic µs). */
   peerHeartbeatsUs: Map<PeerId, number> | null = null;
 
   // Fields that every write command reads, declared together for memory locality.

@@ -28,7 +28,10 @@ export function onStorageWork(s: Store, work: ProposalWork, ctx: ActorContext): 
   s.touch(peer, ctx);
 }
 
-/** Proposes the queued writes (S5). Rejects those whose leader, term or epoch has changed since they got their timestamps. */
+/**
+ * Proposes the queued writes (docs/protocols/raw-writes.md#steps-of-a-raw-write, S5). Rejects those whose leader, term or epoch has changed
+ * since the storage layer queued them.
+ */
 export function proposeWrites(s: Store, peer: Peer, ctx: ActorContext): void {
   const { writes } = peer;
   peer.writes = SHARED_EMPTY_LIST;

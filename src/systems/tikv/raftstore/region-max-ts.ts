@@ -21,7 +21,7 @@ import type { Store } from './state.ts';
  *
  *     leader ──CheckLeader──▶ follower ──every Raft message, also its vote──▶ next leader: clock := max(clock, resolved ts + 1)
  *
- * The generation that shipped needs none of this, but tracks the number too, for the page.
+ * Generation `batch-tso`, which TiKV shipped, needs none of this. It tracks `peer.maxTs` only for the page.
  */
 
 export function raiseMaxTs(peer: Peer, ts: Ts, from: MaxTsOrigin = 'log'): void {
@@ -72,7 +72,8 @@ export function advanceClockForLeader(s: Store, peer: Peer, rule: boolean, ctx: 
 }
 
 /**
- * Records that `ts` may be published as a resolved ts. This store then assigns only larger timestamps, and passes `ts` on to other stores.
+ * Records that `ts` may be published as a resolved ts. With a hybrid clock, this store then assigns only larger timestamps, and passes `ts`
+ * on to other stores.
  */
 export function recordResolvedTs(s: Store, ts: Ts): void {
   if (s.rules.hlcResolved) s.timestamps.promise(ts);

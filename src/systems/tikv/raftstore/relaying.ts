@@ -94,7 +94,7 @@ export function onSending(
   );
   if (from === s.storeId) traceAgents(s, peer, message, to, ctx);
   if (message.type === 'MsgBroadcast' && head?.type === 'MsgSnap') {
-    // Count the snapshot as sent, whether or not the neighbour sends it. If it does not arrive, it is retried.
+    // Count the snapshot as sent, whether or not the agent sends it. If it does not arrive, it is retried.
     peer.noteSnapshot(head.to, { term: head.term, sentUs: ctx.monotonicUs(), delegated: true });
   } else if (message.type === 'MsgBroadcastResp') s.meter.countAction('snapshot-refused');
   else if (message.type === 'MsgSnap' && from !== s.storeId) s.meter.countAction('snapshot');

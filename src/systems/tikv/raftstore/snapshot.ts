@@ -128,8 +128,8 @@ function outside(before: KeyRange, after: KeyRange): KeyRange[] {
 
 /**
  * The number of ticks without a response to a sent snapshot after which the leader probes the follower, which may have dropped it. The
- * leader sends another snapshot only if it is missing. Time in the queue does not count: a queued snapshot is never lost, only a failed
- * transfer is (tikv: src/server/raft_client.rs).
+ * leader sends another snapshot only if the follower still needs one. Time in the queue does not count: a queued snapshot is never lost,
+ * only a failed transfer is (tikv: src/server/raft_client.rs).
  */
 const SNAPSHOT_PROBE_TICKS = 30;
 

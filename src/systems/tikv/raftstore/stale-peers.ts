@@ -40,8 +40,8 @@ export function checkStale(s: Store, peer: Peer, ctx: ActorContext): void {
 }
 
 /**
- * True if the peer is the leader or was recently contacted by one. A learner never campaigns, so it never forgets a silent leader by
- * itself.
+ * True if the peer is the leader or was recently contacted by one. The elapsed ticks are checked too, because a learner never campaigns,
+ * and so keeps a silent leader in `raft.lead`.
  */
 function hasLeader({ raft, isLeader }: Peer): boolean {
   return isLeader || (raft.lead !== 0 && raft.electionElapsed < raft.randomizedElectionTimeout);

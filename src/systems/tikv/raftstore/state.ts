@@ -77,7 +77,7 @@ export interface StoreOptions {
   readonly learners?: true;
   /** Overrides the cluster's setting for the resolved ts of raw writes. */
   readonly rawResolvedTs?: RawResolvedTs;
-  /** False if the store expects no raw keys, and so asks PD for each timestamp instead of caching them. */
+  /** False if the store starts without a timestamp cache, because it expects no raw keys or `causalTs.cache` is off. */
   readonly cachesTimestamps?: boolean;
   /** True if the store also serves reads on followers (`replica-reads/`). */
   readonly hasReaders?: true;
@@ -196,7 +196,7 @@ export class Store {
   atomicServer: AtomicServer | null = null;
   /** Completes transactions' commands. Attached by the actor. */
   txnServer: TxnServer | null = null;
-  /** The observer for follower and stale reads. Attached by the actor in a cluster with readers. */
+  /** The observer for follower and stale reads. Attached by the actor in a cluster with a `reads` workload. */
   replicaReads: ReplicaObserver | null = null;
   /** The Regions whose peers have work for the next poll, in the order in which they were marked. */
   dirty: readonly RegionId[] = SHARED_EMPTY_LIST;
@@ -232,7 +232,7 @@ export class Store {
   >();
   /** By Region, the membership changes that PD requested and that cannot be proposed yet. */
   pendingConfChanges = new Map<RegionId, PendingConfChange>();
-  /** By scope, the newest fencing token that has written here (R-FENCE). Durable, like the data. */
+  /** By scope, the newest fencing token that a write has brought to this store (R-FENCE). Durable, like the data. */
   fences = new Map<string, number>();
   /** The stores that an unsafe recovery declared failed. Their Raft messages are dropped. Durable. */
   failedStores: readonly StoreId[] = SHARED_EMPTY_LIST;

@@ -44,7 +44,7 @@ export function onBecomeLeader(s: Store, peer: Peer, ctx: ActorContext): void {
   peer.load = null;
   peer.reportedUs = nowUs;
   advanceClockForLeader(s, peer, s.rules.rmtLeader, ctx);
-  // In this variant the flush made as a candidate counts for the whole term, although it came too early (migration#196).
+  // With `flushOn: 'candidate'`, the flush made as a candidate counts for the whole term, although it came too early (migration#196).
   const flushesAsCandidate = s.options.config.causalTs.flushOn === 'candidate';
   requireFlush(s, peer, s.rules.flushLeader && !flushesAsCandidate, ctx);
 }

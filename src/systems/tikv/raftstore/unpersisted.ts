@@ -2,9 +2,9 @@ import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
 /**
- * Makes the leader persist entries before applying them, until `index` is applied. Otherwise a leader applies and acknowledges entries
- * that a quorum has persisted even if its own disk lags (since TiKV 8.2), so that one slow disk delays no write. It does so only within
- * one term, and never across a PrepareMerge:
+ * Makes the leader persist entries before applying them, until `index` is applied. Otherwise a leader applies and acknowledges entries that
+ * a quorum has persisted even if its own disk lags (since TiKV 8.2), so that one slow disk delays no write. It applies unpersisted entries
+ * only within one term, and never across a PrepareMerge:
  *
  *     elected, PrepareMerge proposed            that index applied
  *     ─────────────────────────────▶ disk first ─────────────────▶ up to `maxApplyUnpersisted` entries ahead of the disk

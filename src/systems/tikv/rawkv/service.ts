@@ -181,7 +181,10 @@ export class RawService {
     ctx.enqueue(STORAGE_LANE, work, this.costUs(), peer.tag);
   }
 
-  /** Returns the worker's time for one write. If the raftstore assigns timestamps, that covers one timestamp and no memory lock. */
+  /**
+   * Returns the worker's time for one write. It includes two timestamps and a memory lock, or only one timestamp if the raftstore assigns
+   * it.
+   */
   private costUs(): number {
     const { storageUs, stampUs, guardUs } = this.s.options.config.store;
     return storageUs + (this.s.stampsAtPropose ? stampUs : 2 * stampUs + guardUs);
@@ -294,7 +297,7 @@ export class RawService {
     return newestVersion === null ? null : this.unexpired(key, newestVersion, ctx);
   }
 
-  /* ---- checks common to all requests --- ---------------------------------------------------------------------- */
+  /* ---- checks common to all requests -------------------------------------------------------------------------- */
 
   /** Returns the peer that may serve a request for these keys, or the Region error. */
   check(

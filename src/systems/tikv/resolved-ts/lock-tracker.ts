@@ -14,7 +14,7 @@ export interface TrackedLock {
 
 /**
  * The transaction locks of one observed Region: a lock may commit at any ts above its start ts, so the Region's
- * resolved ts stays below the smallest one.
+ * resolved ts never exceeds the smallest start ts.
  *
  *     pending ──the incremental scan has read the lock family──▶ prepared
  *        │ changes are buffered                                     │ changes take effect

@@ -44,7 +44,7 @@ export interface RoundResult extends Candidate {
   readonly withoutTs: boolean;
 }
 
-/** A timestamp that may become the resolved ts. `heldBy` is the guard that lowered it, or null if it is the store's own timestamp. */
+/** A timestamp that may become the resolved ts. `heldBy` is the guard that lowered it, or null if no guard did. */
 export interface Candidate {
   readonly candidate: Ts;
   readonly heldBy: KeyGuard | null;
@@ -52,7 +52,7 @@ export interface Candidate {
   readonly unapplied: readonly KeyGuard[];
 }
 
-/** Returns the candidate for a resolved ts: `ts0`, the store's newest timestamp, or that of an older guard. */
+/** Returns the candidate for a resolved ts: the store's newest timestamp `ts0`, or the oldest guard's timestamp if that is smaller. */
 export function chooseCandidate(
   s: Store,
   ts0: Ts,
@@ -104,7 +104,7 @@ export function startRound(
     const isAlone = !rules.checkLeader || hasQuorum(peer.region, (p) => p.storeId === s.storeId);
     if (isAlone) confirmed.push(region);
     else open.set(region, [s.storeId]);
-    // CheckLeader also carries the safe ts, so with one it is sent even to peers whose reply does not count.
+    // CheckLeader also carries the safe ts, so a leader that has one sends it even to peers whose reply does not count.
     const safe = s.replicaReads?.safePairOf(peer);
     const { epoch } = peer.region;
     const info: LeaderInfo = { region, peer: peer.id, term: peer.raft.term, epoch, ...(safe && { safe }) };

@@ -38,7 +38,7 @@ interface MissingQuorum {
 
 /** The conditions that keep a round from advancing a Region's resolved ts to the present. */
 export interface RoundWaits {
-  /** The oldest raw write that bounds the resolved ts. A memory lock holds back all Regions of its store. */
+  /** The oldest write in flight, raw or a transaction's, that bounds the resolved ts. A memory lock holds back all Regions of its store. */
   readonly write: KeyGuard | null;
   readonly lock: TrackedLock | null;
   /** The stores whose reply to the open round is overdue. */

@@ -100,7 +100,7 @@ export interface KvGetResponse extends KvResponse {
   readonly commitTs: Ts;
 }
 
-/** Lists the Region's locks of transactions that began at or before `ts`, in key order. */
+/** Lists the Region's locks of transactions that began at or before `ts`, in key order. Pessimistic locks are omitted. */
 export interface KvScanLock extends KvRequest {
   readonly kind: 'kv.scan-lock';
   /** The first key to scan, or '' for the Region's start. */
@@ -214,7 +214,9 @@ export interface KvCommit extends KvRequest {
   readonly keys: readonly string[];
   readonly startTs: Ts;
   readonly commitTs: Ts;
-  /** On the second cluster, the upstream commit ts of each key's change. TS_ZERO upstream (hidden ground truth). */
+  /**
+   * For each key, the original commit ts of a change copied from another cluster, else TS_ZERO. The store only traces it, for the checks.
+   */
   readonly sourceTs: readonly Ts[];
 }
 

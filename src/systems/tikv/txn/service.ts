@@ -284,7 +284,7 @@ export class TxnService implements TxnServer, WaiterHost {
         return;
       }
       const { startTs } = message;
-      // A later leader may have removed a lock before its proposer gets to apply it.
+      // Trace the locks as granted only in the term that proposed them. A later leader may have removed them before they are applied here.
       const granted = s.peers.get(region)?.raft.term === term ? result.acquired : [];
       for (const { key, lock } of granted ?? []) {
         const { forUpdateTs = message.forUpdateTs } = lock;
