@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { CDC_CLUSTER } from '../../scenario/library/cdc-cluster.ts';
+import { playScript } from '../testing.ts';
 import { replayIncident } from './testing.ts';
 
 /** The lost keys match those of TiKV 8.5.5: docs/protocols/known-bugs.md#a-slow-merge-loses-changes. Here store 2 leads the merge's target. */
@@ -26,4 +27,15 @@ test.each([
   expect(new Set(all('changefeed.persisted').map(({ state }) => state))).toEqual(new Set(['normal']));
   const arrived = new Set(all('sink.wrote').map(({ key }) => key));
   expect(keys.filter((key) => !arrived.has(key))).toEqual(keys.slice(0, lost));
+});
+
+test('R-RTS-HONOUR-DISCARD holds for a PrepareMerge that is committed before its leader has persisted it', () => {
+  const engine = playScript('merge-resolved-ts', 6, [
+    '2s fault id=disk fault=stall-disk process=store-1',
+    '2s fault id=apply fault=stall-lane process=store-3 lane=apply region=1',
+    '2.3s mergeRegion region=1 target=2',
+    '4s put key=c value=new',
+  ]);
+  expect(engine.violations).toEqual([]);
+  expect(engine.report().outcome.service).toMatchObject({ answered: 1 });
 });

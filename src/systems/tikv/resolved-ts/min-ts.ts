@@ -173,8 +173,9 @@ export function whyNotConfirm(s: Store, info: LeaderInfo, checkEpoch: boolean): 
 function mergePrepared(peer: Peer): boolean {
   if (peer.mergeState !== null) return true;
   for (let index = peer.appliedIndex + 1; index <= peer.raft.committed; index++) {
-    const entry = peer.storage.entryAt(index);
-    if (entry !== null && entry !== undefined && commandOf(entry)?.type === 'prepare-merge') return true;
+    // The followers may have committed the entry before this leader has persisted it.
+    const entry = peer.raft.entryAt(index);
+    if (entry !== null && commandOf(entry)?.type === 'prepare-merge') return true;
   }
   return false;
 }
