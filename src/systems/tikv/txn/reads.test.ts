@@ -28,10 +28,11 @@ const ROUTE = { bytes: 64, request: 1, call: 1, epoch: { confVer: 1, version: 1 
 
 /** Records before 5 in Region 1, led by store 1, the others in Region 2, led by store 2. */
 class Bench {
-  private readonly cluster = new MiniCluster({ splitKeys: ['t1_r5'] });
-  private readonly caller = new Caller();
+  readonly cluster: MiniCluster;
+  readonly caller = new Caller();
 
-  constructor() {
+  constructor(off: readonly string[] = []) {
+    this.cluster = new MiniCluster({ splitKeys: ['t1_r5'], off });
     const kind = 'client';
     const place = { cluster: 'upstream', zone: 'az-1', clockOffsetUs: 0 } as const;
     this.cluster.world.addProcess({ id: 'caller', kind, actor: this.caller, ...place });
@@ -109,4 +110,24 @@ test('a scan runs into a lock that is on its way into the log, unless it commits
   expect(bench.scan({}).keyError).toMatchObject({ type: 'KeyIsLocked', lock: { key: 't1_r4' } });
   expect(keysOf(bench.scan({}))).toEqual(['t1_r4']);
   expect(keysOf(bench.scan({ ts: TS_ZERO }))).toEqual([]);
+});
+
+test.each([
+  { ends: 'is refused', off: [], error: { type: 'EpochNotMatch' } },
+  { ends: 'is served without its rule', off: ['R-READ-EPOCH-RECHECK'], error: null },
+])('a read that waits across a split $ends', ({ off, error }) => {
+  const bench = new Bench(off);
+  const { cluster } = bench;
+  const { world } = cluster;
+  world.external(() =>
+    world.beginFault('slow', [{ type: 'lane-stalled', process: 'store-2', lane: 'apply' }]),
+  );
+  cluster.admin(1, { type: 'split', splitKeys: [encodeRawKey('t1_r3')] });
+  cluster.run(0.1);
+  cluster.admin(1, { type: 'transfer-leader', toStore: 2 });
+  cluster.run(0.1);
+  expect(bench.scan({}, 2)).toBeUndefined();
+  world.external(() => world.healFault('slow'));
+  cluster.run(0.1);
+  expect(bench.caller.answers).toMatchObject([{ error }]);
 });

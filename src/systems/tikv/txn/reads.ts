@@ -68,7 +68,7 @@ export class TxnReads {
 
   onReady(peer: Peer, from: ProcessId, message: TxnReadMessage, ctx: ActorContext): void {
     // The Region may have shrunk while the read waited for its index (R-READ-EPOCH-RECHECK).
-    if (peer.region.epoch.version === message.epoch.version)
+    if (!this.s.rules.readEpochRecheck || peer.region.epoch.version === message.epoch.version)
       this.read(from, message, peer.isLeader ? 'readIndex' : 'follower', ctx);
     else this.refuse(from, message, epochNotMatch(peer), null, ctx);
   }
