@@ -287,3 +287,25 @@ test('a merge waits while a replica is behind the snapshot that another one bega
   expect(run.first('region.merge-prepared').s).toBeGreaterThan(2);
   expect(run.all('region.merge-committed')).toHaveLength(3);
 });
+
+test('the log that a snapshot has replaced does not count towards the size limit of log GC', () => {
+  const puts = (at: string, count: number) =>
+    Array.from({ length: count }, (_, i) => `${at} put key=k${i} value=${'v'.repeat(1_000)}`);
+  const run = replayIncident({
+    seconds: 5,
+    set: ['raft.logGcSizeLimitBytes=10000'],
+    script: [
+      ...puts('1s', 8),
+      '1.1s kill process=store-3',
+      ...puts('1.2s', 20),
+      '2s restart process=store-3',
+      '2.8s transferLeader region=1 store=3',
+      '3s kill process=store-2',
+      // Below the limit by themselves, so the new leader must keep them for store 2.
+      ...puts('3.1s', 6),
+    ],
+  });
+  expect(run.all('raft.snapshot-applied', 1)).toMatchObject([{ store: 3 }]);
+  expect(run.leaders(1)).toMatchObject([{ store: 3 }]);
+  expect(run.all('raft.log-compacted', 3.1)).toEqual([]);
+});

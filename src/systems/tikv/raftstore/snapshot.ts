@@ -89,6 +89,7 @@ export function installSnapshot(s: Store, peer: Peer, snapshot: Snapshot, ctx: A
   peer.bytes = size?.bytes ?? bytes;
   peer.appliedIndex = snapshot.index;
   peer.appliedTerm = snapshot.term;
+  peer.logBytes = 0;
   peer.persisted = snapshot.index;
   peer.committed = Math.max(peer.committed, snapshot.index);
   peer.mergeState = null;
