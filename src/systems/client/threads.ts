@@ -57,7 +57,7 @@ export function step(slot: Slot, workload: Workload, host: ThreadHost, ctx: Acto
 /** Schedules a thread's next step, after an operation or at the start. A step that is already due runs at once. */
 export function scheduleNext(slot: Slot, workload: Workload, host: ThreadHost, ctx: ActorContext): void {
   const now = ctx.monotonicUs();
-  slot.dueUs = workload.nextDueUs(slot.dueUs, now, () => rngOf(slot, workload, ctx));
+  slot.dueUs = workload.nextDueUs(slot.thread, slot.dueUs, now, () => rngOf(slot, workload, ctx));
   if (slot.dueUs <= now) step(slot, workload, host, ctx);
   else sleep(slot, workload, slot.dueUs - now, ctx);
 }

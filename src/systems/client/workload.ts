@@ -134,7 +134,7 @@ export abstract class Workload {
   /**
    * Returns the time of a thread's next operation, if its last was due at `dueUs`. An arrival that found the thread busy is due at once.
    */
-  nextDueUs(dueUs: number, nowUs: number, rng: () => Rng): number {
+  nextDueUs(_thread: number, dueUs: number, nowUs: number, rng: () => Rng): number {
     if (this.plannedPauseUs === 0) return nowUs;
     return Math.max(nowUs, (this.hasArrivals ? dueUs : nowUs) + exponential(rng(), this.pauseUs));
   }

@@ -3,6 +3,7 @@ import type { NoTimestampReason } from '../../model/words/servers.ts';
 import type { TsoRequest } from '../pd/msg.ts';
 import type { RawWrite } from '../tikv/msg.ts';
 import { keyOf, valueOf } from './keys.ts';
+import type { ClientLoad } from './msg.ts';
 import { Bench, MS } from '../testing/client-bench.ts';
 import type { WorkloadSpec } from './workloads/index.ts';
 
@@ -162,6 +163,39 @@ describe('a mixed workload', () => {
     const others = log.filter((entry) => !counter.has(entry.key));
     expect(log.length - others.length).toBe(36);
     expect(others.length).toBeGreaterThan(50);
+  });
+});
+
+describe('a throttled YCSB workload with read-modify-writes', () => {
+  const YCSB: WorkloadSpec = {
+    ...{ kind: 'ycsb', id: 'y', threads: 1, startAtUs: 0, mix: 'f', records: 5, fields: 1, fieldBytes: 20 },
+    ...{ operations: 0, endAtUs: 0, targetOpsPerS: 100, arrivals: 'even' },
+  };
+  const setLoad = (b: Bench, times: number): void => {
+    const message: ClientLoad = { kind: 'client.load', bytes: 0, times };
+    b.client.receive('client-1', message, b.ctx);
+  };
+
+  it.each([1, 3])('counts a read and its write as one operation, under %i times the load', (times) => {
+    const b = new Bench([YCSB]);
+    serve(b, 5 * MS);
+    setLoad(b, times);
+    const reads = serve(b, 1_005 * MS).filter(({ op }) => op === 'get');
+    expect(reads).toHaveLength(100 * times);
+  });
+
+  it('writes what it has read before it stops for a load of 0', () => {
+    const b = new Bench([YCSB]);
+    serve(b, 5 * MS);
+    const afterStops = Array.from({ length: 20 }, () => {
+      // Stop while a read is in flight.
+      b.waitMs();
+      setLoad(b, 0);
+      const ops = serve(b, b.ctx.nowUs + 50 * MS).map(({ op }) => op);
+      setLoad(b, 1);
+      return ops.join();
+    });
+    expect(new Set(afterStops)).toEqual(new Set(['get', 'get,put']));
   });
 });
 

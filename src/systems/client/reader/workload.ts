@@ -88,10 +88,10 @@ export class ReadsWorkload extends Workload {
     };
   }
 
-  override nextDueUs(dueUs: number, nowUs: number, rng: () => Rng): number {
+  override nextDueUs(thread: number, dueUs: number, nowUs: number, rng: () => Rng): number {
     // `ReaderActor` postpones this timer for as long as it is too early to read.
     if (this.isTooEarly(nowUs)) return nowUs + 1;
-    return super.nextDueUs(dueUs, nowUs, rng);
+    return super.nextDueUs(thread, dueUs, nowUs, rng);
   }
 
   protected fresh(place: WorkloadContext): Workload {

@@ -92,12 +92,12 @@ export class JournalWorkload extends Workload {
     });
   }
 
-  override nextDueUs(dueUs: number, nowUs: number, rng: () => Rng): number {
+  override nextDueUs(thread: number, dueUs: number, nowUs: number, rng: () => Rng): number {
     if (this.reloaded === 'up to date' && this.ownTables.length === 0) {
       this.reloaded = null;
       return nowUs + this.spec.reloadUs;
     }
-    return this.reloaded === null ? super.nextDueUs(dueUs, nowUs, rng) : nowUs;
+    return this.reloaded === null ? super.nextDueUs(thread, dueUs, nowUs, rng) : nowUs;
   }
 
   override onEnded(_thread: number, op: OpSpec, how: Ending, result: object | null): void {

@@ -123,7 +123,7 @@ describe('YCSB', () => {
     const paced = workload('b', { targetOpsPerS: 100 });
     paced.released = true;
     const rng = Rng.fromSeed(1);
-    expect(paced.nextDueUs(0, 500, () => rng)).toBe(10_000);
-    expect(paced.nextDueUs(0, 50_000, () => rng)).toBe(10_000);
+    expect(paced.nextDueUs(0, 0, 500, () => rng)).toBe(10_000);
+    expect(paced.nextDueUs(0, 0, 50_000, () => rng)).toBe(10_000);
   });
 });

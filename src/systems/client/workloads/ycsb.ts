@@ -118,10 +118,12 @@ export class YcsbWorkload extends Workload {
     return move({ op: 'put', key, value });
   }
 
-  override nextDueUs(dueUs: number, nowUs: number, rng: () => Rng): number {
+  override nextDueUs(thread: number, dueUs: number, nowUs: number, rng: () => Rng): number {
     const { targetOpsPerS, arrivals } = this.spec;
     // The load phase is not throttled.
     if (targetOpsPerS === 0 || !this.released) return nowUs;
+    // A read-modify-write is one operation, so its write follows without a pause (`ClientThread` in YCSB).
+    if (this.mustContinue(thread)) return dueUs;
     const everyUs = this.pauseUs;
     // The pause counts from the last due time, so a thread that is late catches up.
     return dueUs + (arrivals === 'random' ? exponential(rng(), everyUs) : everyUs);
@@ -157,6 +159,11 @@ export class YcsbWorkload extends Workload {
 
   protected override get isPrepared(): boolean {
     return this.released;
+  }
+
+  /** True between the read and the write of a read-modify-write. */
+  protected override mustContinue(thread: number): boolean {
+    return typeof this.steps[thread] === 'object';
   }
 
   protected fresh(place: WorkloadContext): Workload {
