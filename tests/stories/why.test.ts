@@ -69,7 +69,7 @@ test('lying disks have no rule, but their commands and their harm', async () => 
   expect(lines.join('\n')).toMatch(/disk of store.[23] acknowledges what it has not written/);
   // Asked about a rule that is not to blame, it does not say that nothing broke.
   expect(await runWithAndWithoutRule(startEngine, ruleById('R-SORT'), scenario)).toMatchObject({
-    value: { damage: { check: both.violation.check } },
+    value: { violation: { check: both.violation.check } },
   });
 }, 120_000);
 

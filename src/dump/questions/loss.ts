@@ -114,12 +114,10 @@ function pairLoss(working: readonly Region[], imported: ImportedCluster): Cluste
   let pairs: NonNullable<ClusterFact['pairs']> = [];
   let fewestStops = Infinity;
   for (const [i, [a, ofA]] of liveStoreStops.entries()) {
-    const withA = liveStoreStops
-      .slice(i + 1)
-      .map(([b, ofB]) => ({
-        stores: [a, b] as const,
-        stop: ofA + ofB + (pairCorrections.get(`${a} ${b}`) ?? 0),
-      }));
+    const withA = liveStoreStops.slice(i + 1).map(([b, ofB]) => ({
+      stores: [a, b] as const,
+      stop: ofA + ofB + (pairCorrections.get(`${a} ${b}`) ?? 0),
+    }));
     for (const { stop } of withA) fewestStops = Math.min(fewestStops, stop);
     pairs = [...pairs, ...withA].sort((x, y) => y.stop - x.stop).slice(0, PAIRS_MAX);
   }

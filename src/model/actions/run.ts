@@ -27,7 +27,7 @@ export const RUN_ACTIONS = {
     },
     says: ({ times }) => ['do.set-load', times],
     example: 'setLoad times=10',
-    source: 'YCSB, the options “-target” and “-threads”',
+    source: 'YCSB, “Running a Workload”',
   }),
   hotRegion: declareAction({
     words: 'Make a Region hot: for a while, a client also writes to 16 raw keys at its start.',

@@ -26,7 +26,7 @@ export class Deadlocks {
   clone(store: Store): Deadlocks {
     return Object.assign(new Deadlocks(store), {
       detector: this.detector.clone(),
-      named: this.detectorStore,
+      detectorStore: this.detectorStore,
     });
   }
 
