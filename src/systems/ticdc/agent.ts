@@ -282,8 +282,8 @@ export class Agent {
   }
 
   /**
-   * Adjusts a table's status for the redo log: its resolved ts is the one up to which its rows are in log files (tiflow:
-   * cdc/redo/manager.go).
+   * Adjusts a table's status for the redo log: its resolved ts is the one up to which its rows are in log files
+   * (tiflow: cdc/redo/manager.go).
    */
   private withLog({ key }: Table, status: TableStatus): TableStatus {
     if (this.log === null) return status;

@@ -9,7 +9,7 @@ import type { HeartbeatResponse, TableStatus } from './msg.ts';
 /** A capture is reported as silent after this long without a response, which is several heartbeats. */
 const SILENT_US = 1_000_000;
 
-/** The coordinator's record of a capture. `epoch` is 0 until the capture first responds. */
+/** The coordinator's record of a capture. `epoch` is the capture's processor epoch, or 0 until it first answers a heartbeat. */
 export interface Member {
   readonly process: ProcessId;
   readonly epoch: number;
@@ -19,8 +19,8 @@ export interface Member {
 }
 
 /**
- * Tracks the captures for one changefeed's coordinator: which exist, what each last reported, and which may be assigned spans (tiflow:
- * cdc/scheduler/internal/v3/member).
+ * Tracks the captures for one changefeed's coordinator: which exist, what each last reported, and which may be assigned spans
+ * (tiflow: cdc/scheduler/internal/v3/member).
  */
 export class CaptureManager {
   private knownMembers = new Map<CaptureId, Member>();

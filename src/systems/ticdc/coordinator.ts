@@ -82,7 +82,7 @@ export class Coordinator {
     return this.ddl?.refusal ?? this.failureNow;
   }
 
-  /** The error for which a sink is being rebuilt, or null. */
+  /** The error that puts the changefeed in the state `warning`, or null. It comes from the DDL sink, a span's sink or a watermark. */
   get warning(): ChangefeedStateReason | null {
     const { error } = this.watermark;
     return this.ddl?.sink?.reason ?? this.replication.warning ?? (error && ['feed.watermark-failed', error]);

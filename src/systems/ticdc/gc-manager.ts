@@ -33,8 +33,8 @@ interface Ensure extends Ensured {
 }
 
 /**
- * Sets service safe points so that GC keeps the data that changefeeds still need, and detects when it was collected anyway (tiflow:
- * pkg/txnutil/gc):
+ * Sets service safe points so that GC keeps the data that changefeeds still need, and detects when it was collected anyway
+ * (tiflow: pkg/txnutil/gc):
  *
  *     create, resume ──▶ the changefeed's own safe point, start − 1 ──refused──▶ ErrStartTsBeforeGC
  *     periodically   ──▶ the safe point "tikvcdc", lowest checkpoint − 1 ──▶ PD returns the lowest safe point of all:

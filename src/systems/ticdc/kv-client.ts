@@ -274,7 +274,8 @@ export class KvClient {
 
   /**
    * Returns the whole overlap of the Region with the span, even if only part of it lost its subscription. After a merge, the other part is
-   * still subscribed in a Region that no longer exists. The new subscription must wait for it, and start from the older resolved ts.
+   * still subscribed in a Region that no longer exists. The new subscription must wait for that one to end, and start from the older
+   * resolved ts.
    */
   private partOf(region: KeyRange): KeyRange {
     const { startKey, endKey } = this.range;

@@ -13,7 +13,10 @@ import type { StatusWrite } from './status-writer.ts';
 /** The lowest start ts. A changefeed that starts here also replicates all earlier writes. */
 export const BEGINNING = 1 as Ts;
 
-/** The epochs reserved for each changefeed of one name, so that messages of a removed changefeed cannot be mistaken for its successor's. */
+/**
+ * The number of epochs reserved for a changefeed. A later changefeed of the same name gets the next range, so that messages of the removed
+ * one cannot be mistaken for its own.
+ */
 const EPOCHS_PER_GENERATION = 1_000_000;
 
 /**
@@ -44,7 +47,7 @@ export class Lifecycle {
 
   /** Returns the first status of a new changefeed, or null while it waits for PD. */
   first(spec: ChangefeedSpec, context: CaptureContext): StatusWrite | null {
-    // A queued removal may have been for an earlier changefeed of this name. If it is for this one, it will be sent again.
+    // A queued removal may have been for an earlier changefeed of this name. If it is for this one, the console sends it again.
     if (this.pendingOrders.get(spec.id)?.to === 'removed') this.pendingOrders.delete(spec.id);
     const seenUs = this.firstSeenUs.get(spec.id) ?? context.ctx.monotonicUs();
     this.firstSeenUs.set(spec.id, seenUs);
@@ -148,7 +151,10 @@ export class Lifecycle {
     };
   }
 
-  /** Returns a `failed` status if GC may have collected data after the changefeed's checkpoint, or else null. This failure is permanent. */
+  /**
+   * Returns a `failed` status if GC may have collected data after the changefeed's checkpoint, or else null. The changefeed cannot resume
+   * from that checkpoint.
+   */
   private lostToGc(status: ChangefeedStatus, context: CaptureContext): StatusWrite | null {
     if (!needsHistory(status) || this.clock.now === TS_ZERO) return null;
     const reason = this.gc.lost(status.checkpoint, this.clock.now, context);

@@ -24,7 +24,7 @@ export const R_RESOLVE_STUCK_LOCKS = 'R-RESOLVE-STUCK-LOCKS';
 
 const REQUEST_BYTES = 64;
 
-/** The caller index reserved for timestamp requests to PD. */
+/** The `Caller.index` under which this resolver asks PD for timestamps. Requests to stores have higher ones. */
 const TIME = 0;
 const TSO_REQUEST: ResolverRequest = {
   ...{ index: TIME, request: 0, deadlineUs: Infinity, undetermined: false, calls: [] },

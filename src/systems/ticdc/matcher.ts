@@ -13,8 +13,8 @@ export class Matcher {
   private earlyRows: CdcTxnRow[] = [];
 
   /**
-   * True for a commit that arrives after the scan without a matching prewrite. Continuing would lose the row (tiflow:
-   * cdc/kv/shared_region_worker.go).
+   * True for a commit that arrives after the scan without a matching prewrite. Continuing would lose the row
+   * (tiflow: cdc/kv/shared_region_worker.go).
    */
   isUnmatched({ phase, startTs, key }: CdcTxnRow, initialized: boolean): boolean {
     return initialized && phase === 'commit' && !this.pendingPrewrites.has(`${startTs} ${key}`);

@@ -5,7 +5,7 @@ import type { ResolvedTsHoldReason } from '../../model/words/held.ts';
 import type { SinkError } from '../../model/words/servers.ts';
 import type { Message } from '../../sim/actor.ts';
 
-/** Messages of the capture cluster: from the console to a capture, and between owner and captures. */
+/** Messages of the capture cluster: an administrator's requests from the console to a capture, and those between owner and captures. */
 
 /** The configuration of a changefeed. Keys are user keys, and '' means no bound. */
 export interface ChangefeedSpec extends DisasterRecoverySpec {
@@ -146,7 +146,8 @@ export interface HeartbeatResponse extends AgentHeader {
 }
 
 /**
- * Tells a capture to add or remove a span. With `secondary`, it only prepares and writes nothing. It replicates changes after `checkpoint`.
+ * Tells a capture to add or remove a span. With `secondary`, the capture only prepares the span, and writes nothing. The span replicates
+ * the changes after `checkpoint`.
  */
 export interface DispatchTable extends OwnerHeader {
   readonly kind: 'ticdc.dispatch-table';

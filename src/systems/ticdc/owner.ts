@@ -33,7 +33,7 @@ export class Owner {
   private coordinators = new Map<ChangefeedId, Coordinator>();
   /** The changefeeds that this owner has seen in etcd. */
   private knownChangefeeds = new Map<ChangefeedId, ChangefeedSpec>();
-  /** The DDL managers of stopped changefeeds. They are read only by a restart without R-DDL-FORGET. */
+  /** The last DDL manager of each changefeed that has stopped running. Only a restart without R-DDL-FORGET uses it. */
   private retired = new Map<ChangefeedId, DdlManager>();
   private cleanups: readonly LogCleanup[] = [];
   private knownCaptures: readonly CaptureId[] = [];

@@ -20,7 +20,7 @@ import type { CaptureWaits } from './waits.ts';
 /** A component that subscribes to Regions: a table pipeline or the DDL job puller. */
 type Puller = Table | JobPuller;
 
-/** Ticks over which the event rate is averaged: about one second. */
+/** The most ticks over which the event rate is averaged. Fewer are used if they would last longer than one second. */
 const RATE_TICKS_MAX = 50;
 
 /** A timer that the processor handles, as opposed to the session or the owner. */

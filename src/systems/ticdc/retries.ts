@@ -36,8 +36,8 @@ export interface Transition {
 
 /**
  * Changes a changefeed's state in response to errors (tiflow: cdc/owner/feed_state_manager.go). A new owner starts counting again. A
- * changefeed fails if it still restarts 30 minutes after the first error, or still has a warning 30 minutes after its checkpoint last
- * advanced.
+ * changefeed fails if it still restarts `changefeedErrorStuckUs` (30 minutes in TiCDC) after the first error, or still has a warning that
+ * long after its checkpoint last advanced.
  *
  *     normal ──a sink is rebuilt──▶ warning ──the checkpoint moves──▶ normal
  *        │                           │   ▲

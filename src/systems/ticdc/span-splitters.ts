@@ -1,4 +1,4 @@
-/** A Region as the owner learns of it from PD. */
+/** A Region's start and write load, as PD knows them. */
 export interface WrittenRegion {
   /** The Region's start key as a user key, or '' for the first Region. */
   readonly startKey: string;
@@ -10,8 +10,8 @@ export interface WrittenRegion {
 const SPANS_PER_CAPTURE = 3;
 
 /**
- * Returns split keys that give each span about the same number of Regions, or none for a single Region (tiflow:
- * keyspan/splitter_region_count.go).
+ * Returns split keys that give each span about the same number of Regions, or none for a single Region
+ * (tiflow: keyspan/splitter_region_count.go).
  */
 export function boundsByRegions(regions: readonly WrittenRegion[], captures: number): readonly string[] {
   const spans = Math.min(regions.length, captures * SPANS_PER_CAPTURE);

@@ -61,8 +61,8 @@ export class StatusWriter {
 
   onAnswer(changefeed: ChangefeedId, answer: EtcdTxnResponse): void {
     this.saving.delete(changefeed);
-    // Wait only for a successful write. A refused write's revision may belong to other keys, which the watch never reports (tiflow:
-    // pkg/orchestrator/etcd_worker.go).
+    // Wait only for a successful write. A refused write's revision may belong to other keys, which the watch never reports
+    // (tiflow: pkg/orchestrator/etcd_worker.go).
     if (answer.succeeded) this.writtenRevision = Math.max(this.writtenRevision, answer.revision);
   }
 

@@ -43,7 +43,7 @@ function spanRow(table: Table): CaptureSpanRow {
   };
 }
 
-/** Returns the lowest sorter gate of the tables, or {@link TS_ZERO} if there are none. */
+/** Returns the lowest sorter gate of the tables, or {@link TS_ZERO} if there are no tables. */
 function smallestGate(tables: readonly Table[]): Ts {
   let min: Ts | null = null;
   for (const { gateTs } of tables) if (min === null || gateTs < min) min = gateTs;

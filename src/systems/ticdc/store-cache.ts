@@ -3,7 +3,7 @@ import { ruleOn } from '../../model/config.ts';
 import type { ProcessId, StoreId } from '../../model/ids.ts';
 import type { StoreAddress } from '../pd/msg.ts';
 
-/** A capture's cache of the store addresses that it got from PD. */
+/** The store addresses that one `KvClient` has learned from PD. */
 export class StoreCache {
   private stores = new Map<StoreId, StoreAddress>();
   /** By address, the store process that the stream to that address was opened for. */

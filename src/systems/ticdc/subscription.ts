@@ -42,7 +42,7 @@ export function blameOf(
     ];
   const region: ResolvedTsHoldReason = ['held.oldest-region', id, process];
   const lock = matcher.oldest();
-  // The resolved ts cannot pass a lock's start ts. While it is still below that, the lock is not the cause.
+  // The resolved ts cannot pass a lock's start ts. If it has not reached that ts yet, the lock is not what holds it back.
   if (lock === null || lock.startTs > published) return [region];
   return [region, ['held.transaction-lock', lock.startTs, lock.key, nowUs - advancedAtUs]];
 }

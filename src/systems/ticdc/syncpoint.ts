@@ -41,8 +41,8 @@ export function readIndexRow(value: string | null): readonly number[] {
 }
 
 /**
- * Writes syncpoints, which are pairs of timestamps at which the upstream and downstream clusters have equal data (tiflow:
- * cdc/owner/changefeed.go, cdc/syncpointstore):
+ * Writes syncpoints, which are pairs of timestamps at which the upstream and downstream clusters have equal data
+ * (tiflow: cdc/owner/changefeed.go, cdc/syncpointstore):
  *
  *     barrier = the next multiple of the interval ──in heartbeats──▶ tables let nothing later pass
  *     stored checkpoint = barrier ──▶ one transaction downstream: (barrier, its own start ts) ──▶ the next barrier
@@ -91,8 +91,8 @@ export class Syncpoints implements TxnWriter {
   }
 
   /**
-   * Writes a syncpoint once the checkpoint reaches it. Both timestamps are those stored in etcd, so the next owner knows how far rows may
-   * have gone.
+   * Writes a syncpoint once the checkpoint reaches it. `checkpoint` and `resolved` are the values stored in etcd, so the next owner knows
+   * how far rows may have gone.
    */
   tick(
     { checkpoint, resolved }: Pick<ChangefeedStatus, 'checkpoint' | 'resolved'>,

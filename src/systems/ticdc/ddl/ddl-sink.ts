@@ -62,7 +62,10 @@ export class DdlSink {
     return `ddl/${this.changefeed}/${this.job.version}/${this.attempts}`;
   }
 
-  /** The error that puts the changefeed in the state `warning`. Null if there is none, or if the database is busy with a new attempt. */
+  /**
+   * The error that puts the changefeed in the state `warning`. Null without such an error, or while the database is busy with a table
+   * rewrite that the new attempt waits for.
+   */
   get reason(): ChangefeedStateReason | null {
     if (this.statement?.isBusy === true) return null;
     return this.warning && ['feed.ddl-failed', ...ddlVerbAndTable(this.job), this.warning];

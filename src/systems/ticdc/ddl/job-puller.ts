@@ -11,8 +11,8 @@ import { Sorter } from '../sorter.ts';
 import { spanOfTable } from '../span.ts';
 
 /**
- * Learns the schema changes of one changefeed on one capture, by subscribing to the job table like any other (tiflow:
- * cdc/puller/ddl_puller.go). It reads the table from its beginning, where TiCDC starts from a snapshot of the schema.
+ * Learns the schema changes of one changefeed on one capture, by subscribing to the job table like any other table
+ * (tiflow: cdc/puller/ddl_puller.go). It reads the table from its beginning, whereas TiCDC starts from a snapshot of the schema.
  */
 export class JobPuller {
   private kv: KvClient;

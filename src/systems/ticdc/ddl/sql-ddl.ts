@@ -24,7 +24,7 @@ const REORGANIZING: readonly DdlOp[] = ['addIndex', 'addColumn', 'dropColumn'];
 
 /**
  * Executes one schema change in an SQL database, in up to twenty tries (tiflow: cdc/sink/ddlsink/mysql/). While TiDB builds an index on the
- * table, each try would time out and queue the statement again, so it is postponed until no index is being built.
+ * table, each try would time out and queue the statement again, so the change is postponed until no index is being built.
  *
  *     asking ──no index──▶ sent ──▶ done
  *       ▲ │

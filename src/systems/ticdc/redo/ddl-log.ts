@@ -38,7 +38,10 @@ export class DdlLog {
     return this.request.awaited;
   }
 
-  /** Writes the next job. As with the meta file, an unanswered write is retried until the captures end the changefeed. */
+  /**
+   * Writes the next job. An unanswered write is retried without limit. If the object store stays unreachable, the captures' redo writers
+   * fail, which restarts the changefeed.
+   */
   tick(context: CaptureContext): void {
     const [job] = this.jobs;
     if (job === undefined || this.failure !== null || (this.request.tick(context) && this.request.pending))

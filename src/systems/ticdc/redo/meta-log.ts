@@ -31,8 +31,8 @@ type Job =
   | { readonly do: 'put'; readonly path: string; readonly meta: RedoMeta };
 
 /**
- * The owner's part of a redo log. It writes the log's checkpoint and resolved ts to a meta file, and deletes obsolete files (tiflow:
- * cdc/redo/meta_manager.go). A new owner first reads the meta files of earlier owners.
+ * The owner's part of a redo log. It writes the log's checkpoint and resolved ts to a meta file, and deletes obsolete files
+ * (tiflow: cdc/redo/meta_manager.go). A new owner first reads the meta files of earlier owners.
  *
  *     list, read ──▶ put the next meta file ──▶ durable ──in heartbeats──▶ captures let rows go downstream up to there
  *                            ▲      └──▶ delete the one before
@@ -87,7 +87,8 @@ export class MetaLog {
     this.targetMeta = mergeMeta(this.targetMeta, { checkpointTs: checkpoint, resolvedTs: resolved });
     if (!ruleOn(context.env.rules, 'R-REDO-MONOTONE'))
       this.targetMeta = { ...this.targetMeta, resolvedTs: resolved };
-    // The owner keeps retrying. If the object store is unreachable for too long, the captures end the changefeed.
+    // The owner keeps retrying. If the object store is unreachable for too long, the captures' redo writers fail, which restarts the
+    // changefeed.
     if (!this.request.tick(context) && this.failure === null)
       this.begin(must(this.job, 'job under way'), context);
     this.next(context);

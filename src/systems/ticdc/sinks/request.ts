@@ -70,7 +70,7 @@ export class ServerRequest {
     return this.current !== null;
   }
 
-  /** True if the request has had no response yet, so that it may still take effect. */
+  /** True if a request is pending and the server has not refused its last try, so that it may still take effect. */
   get unanswered(): boolean {
     return this.current !== null && this.current.error === undefined;
   }

@@ -54,15 +54,15 @@ interface Lane {
  *     rows ──▶ transactions ──no common key──▶ connection 0 ──BEGIN; …; COMMIT──▶ database
  *                           └────────────────▶ connection 1 ──…
  *
- * An earlier sink may already have written rows that are older than this sink, so those use REPLACE. A duplicate-entry error on any other
- * row stops the sink and restarts the changefeed.
+ * An earlier sink may already have written rows that were committed before this sink started, so those use REPLACE. A duplicate-entry error
+ * on any other row stops the sink and restarts the changefeed.
  */
 export class SqlSink implements SpanSink {
   /** Transactions that may get more rows, because the sorter has not yet marked their commit ts as complete. */
   private open: OpenTxn[] = [];
   private dispatch: Dispatch;
   private lanes: readonly Lane[];
-  /** PD's time when this writer began; null until it is known. */
+  /** PD's time when this sink started, or null until it is known. Rows committed before then are written in safe mode. */
   private replicatingTs: Ts | null = null;
   private lastPdRequest = { id: 0, atUs: 0 };
   private markedTs: Ts;

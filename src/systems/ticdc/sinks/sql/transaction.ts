@@ -26,8 +26,8 @@ export function transactionSteps(
 }
 
 /**
- * Sends ROLLBACK if a writer gives up between its statements and COMMIT, to release their locks in MySQL. Earlier it holds no locks, and
- * later it is too late.
+ * Sends ROLLBACK if a writer gives up while its statements are unanswered, to release their locks in MySQL. Before the statements, the
+ * transaction holds no locks. Once COMMIT is sent, it can no longer be rolled back.
  */
 export function rollBack({ server, unansweredStep }: ServerRequest, ctx: ActorContext): void {
   if (unansweredStep?.kind !== 'sql.execute') return;

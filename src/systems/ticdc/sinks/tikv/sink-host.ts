@@ -20,7 +20,7 @@ export class Batch implements Caller {
   request = 0;
   undetermined = false;
   calls: number[] = [];
-  /** For a raw batch, the rows of each call, by tag. For a transaction, its progress. */
+  /** For a raw batch, the rows of each TiKV client call, indexed by the call's `spec.tag`. For a transaction, its progress. */
   work: object | null = null;
 
   constructor(readonly index: number) {}

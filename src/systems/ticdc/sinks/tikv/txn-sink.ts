@@ -22,9 +22,9 @@ export const R_TXN_SINK_WHOLE = 'R-TXN-SINK-WHOLE';
 const PLAN: TxnPlan = { reads: [], lockTtlMs: 3_000, asyncCommit: false, keepAlive: false };
 
 /**
- * Writes a span's transactions to a TiDB cluster, atomically and in commit ts order: rows with one commit ts upstream get one commit ts
- * downstream (TiCDC's `transaction-atomicity=table`). Several may share a downstream transaction, which writes only the last version of
- * each key.
+ * Writes a span's transactions to the downstream TiKV cluster, atomically and in commit ts order: rows with one commit ts upstream get one
+ * commit ts downstream (TiCDC's `transaction-atomicity=table`). Several upstream transactions may share a downstream transaction, which
+ * writes only the last version of each key.
  */
 export class TxnSink implements SpanSink, TxnWriter {
   readonly tikv: TikvClient;
