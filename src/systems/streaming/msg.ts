@@ -29,7 +29,10 @@ export interface Barrier {
   readonly checkpoint: boolean;
   /** True if the table must read nothing from the changefeed until the next barrier. */
   readonly hold: boolean;
-  /** By input, the part of the log to read. Null if the barrier arrives through a channel, or the input is the changefeed. */
+  /**
+   * By input, the part of the upstream log to read, or null if the barrier arrives through a channel. The list is empty for a table, and in
+   * epoch 0.
+   */
   readonly reads: readonly (LogRead | null)[];
 }
 

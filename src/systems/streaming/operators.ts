@@ -7,7 +7,10 @@ import { Bag, cellsOf, StateTable } from './state-table.ts';
 
 export type TableName = 'rows' | 'left' | 'right' | 'groups';
 
-/** The change that one chunk makes to a group. `terms` holds the row count, then for each column the number of its values and their sum. */
+/**
+ * The change that one chunk makes to a group. `terms` holds the row count, then for each column the number of its non-null values and their
+ * sum, which stay 0 unless the column is a SUM.
+ */
 interface GroupDelta {
   readonly key: Row;
   readonly terms: number[];

@@ -23,7 +23,8 @@ function belongTogether(earlier: StoredView, view: StoredView, scope: CommitScop
 }
 
 /**
- * True if an epoch is the same consistent cut in both views. Otherwise the reader takes whatever is committed, and nothing waits for it.
+ * True if an epoch is the same consistent cut in both views. Otherwise the reader takes whatever is committed, and the upstream view never
+ * waits for the reader.
  */
 export function sharesEpochs(upstream: StoredView, reader: StoredView, { params }: Version): boolean {
   if (reader.lost.includes(upstream.name)) return false;

@@ -169,8 +169,9 @@ export class ComputeNode extends StreamServer implements Actor {
     const actors: ActorId[] = [];
     for (const { id: actor, isRunning, opening } of failed) {
       this.actors.delete(actor);
-      // Before an actor runs, its failure is the response to the call that opened it. A broken channel is also reported at once: its
-      // receiver never collects the lost barriers, so meta may have reached its limit of barriers in flight and call no more.
+      // With unary calls, a failure normally waits for a barrier call from meta. Two kinds are reported at once. The failure of an actor
+      // that does not run yet answers the request that opened it. After a broken channel, the receiver never collects the lost barriers, so
+      // meta may have reached its limit of barriers in flight and make no more calls.
       if (this.calls === null || !isRunning || cause === 'channel') actors.push(actor);
       else this.calls.onFailed({ actor, view: opening.view.id, cause, culprit });
     }

@@ -119,7 +119,10 @@ function logRead(upstream: StoredView, reader: StoredView, after: Epoch, upTo: E
   return { objects, upTo: last.epoch, position: last.position };
 }
 
-/** Returns a downstream view that has reached the lag limit, if any. Empty epochs do not count, or a paused table would never resume. */
+/**
+ * Returns a downstream view that has reached the lag limit, if any. Empty epochs do not count: a table that is held back keeps committing
+ * them, and would never resume.
+ */
 export function laggingReaderOf(view: StoredView, version: Version): StoredView | undefined {
   const { maxLagEpochs } = version.params;
   if (maxLagEpochs === 0) return undefined;

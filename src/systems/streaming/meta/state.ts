@@ -38,7 +38,7 @@ export class Job {
   pending: InFlightBarrier[] = [];
   /** The epoch of the last barrier that was injected. */
   injected: Epoch = 0;
-  /** By input, the epoch up to which the view will have read at that barrier. */
+  /** By input, the epoch up to which the view will have read when it passes the last barrier that was injected. */
   cursors: readonly Epoch[] = [];
   /** The epoch of meta's tick when the view last started or got a snapshot barrier. Its next barrier needs a later tick. */
   lastTickEpoch: Epoch = 0;
@@ -99,7 +99,7 @@ export class MetaState {
     return this.job(reader).joined && channelUpstreams(reader, this.version).includes(upstream);
   }
 
-  /** Returns the views that have a barrier in flight, each with its record of that barrier. */
+  /** Returns the views that have the given barrier in flight, each with its own record of the barrier (`share`). */
   sharesOf({ barrier }: InFlightBarrier): { readonly view: StoredView; readonly share: InFlightBarrier }[] {
     return this.version.views.flatMap((view) => {
       const share = this.job(view).pending.find((each) => each.barrier >= barrier);
