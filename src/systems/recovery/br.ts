@@ -86,7 +86,7 @@ export abstract class Br<Options extends BrOptions, State extends BrState> exten
       reverse: false,
       keyOnly: false,
       versions: true,
-      // A scan for the checksum only reads, and needs no flush.
+      // For a backup, the store first flushes its cached timestamps. A scan for the checksum does not need that.
       flushes: this.state.clusterSum === null,
     };
     this.call([startKey], { ...body, bytes: REQUEST_BYTES }, context);

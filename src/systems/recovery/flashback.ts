@@ -102,7 +102,7 @@ export class Flashback extends Rewind<FlashbackOptions, FlashbackState> {
     const { key, prepared, commitTs } = this.state;
     if (commitTs === null) this.update({ prepared: prepared + 1 });
     context.ctx.sometimes('recovery.flashback-starts-over', outcome === 'FlashbackNotPrepared');
-    // A Region is not prepared if it has split since the prepare, or if its last response was lost.
+    // A Region is not prepared if it was split off after the prepare, or if it has finished its flashback and the response was lost.
     if (outcome === 'FlashbackNotPrepared') this.startOver(context);
     else if (outcome === 'more') this.sendToRegion(key, context);
     else if (endKey !== '') this.sendToRegion(endKey, context);

@@ -10,8 +10,8 @@ import type { Ts } from '../../model/ts.ts';
 export type Inverse = Required<Pick<KeyValueChange, 'key' | 'value' | 'oldValue' | 'ts'>>;
 
 /**
- * Returns the transactions that revert `changes`, which are in commit order. There are none if the changes cancel out. Except in `reverse`
- * mode, the changes are collapsed by key, and each transaction writes at most `batch` keys.
+ * Returns the transactions that revert `changes`, which are in commit order. The result is empty if the changes cancel out. Except in
+ * `reverse` mode, the changes are collapsed by key, and each transaction writes at most `batch` keys.
  */
 export function inversesOf(
   changes: readonly KeyValueChange[],

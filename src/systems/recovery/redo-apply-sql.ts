@@ -98,7 +98,8 @@ export class SqlRedoApply extends RedoApply<SqlOptions> {
 }
 
 /**
- * Groups a batch's changes by transaction and table. A statement finds a row by its key, so the new value can replace a missing old one.
+ * Groups a batch's changes by transaction and table. The log has no old value for an update, so the new value stands in for it: a statement
+ * needs the old row only for its key.
  */
 function txnsOf(batch: readonly RedoRow[]) {
   const txns = new Map<string, { readonly commitTs: Ts; readonly changes: RowChange[] }>();

@@ -38,7 +38,10 @@ export interface ToolOptions {
 export type Reply =
   /** The transaction has committed; `values` are what it read. */
   | { readonly to: 'transact'; readonly startTs: Ts; readonly values: readonly (string | null)[] }
-  /** The reply to a call. If its keys are in several Regions, `answer` is null, and `bounds` are those of the first key's Region. */
+  /**
+   * The reply to `Tool.call`. If the request's keys are in several Regions, `answer` is null, and `bounds` are those of the first key's
+   * Region.
+   */
   | { readonly to: 'call'; readonly answer: Answer | null; readonly bounds: KeyRange }
   | { readonly to: 'store'; readonly body: string | null; readonly paths: readonly string[] }
   | { readonly to: 'hold' | 'sleep' };
@@ -52,7 +55,8 @@ const NO_TXN = { reads: [], writes: [] };
 
 /**
  * The base class of recovery tools: processes that an operator starts, and that exit by themselves. A tool has one request at a time, to a
- * cluster, its PD or the object store, and retries it until there is a reply. It has no disk, so after a crash it starts over.
+ * cluster, its PD or the object store, and retries it until there is a reply. Only a request to the object store is given up, after
+ * `STORE_TRIES` tries or an error that is not retried. A tool has no disk, so after a crash it starts over.
  */
 export abstract class Tool<Options extends ToolOptions = ToolOptions, State extends object = object>
   implements Actor, TxnWriter
@@ -289,7 +293,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
   }
 }
 
-/** Delivers the response to a single call to the tool, instead of to a transaction. */
+/** The host for `Tool.call`. It passes the store's response straight to the tool, instead of to a transaction. */
 class CallHost extends TxnWriterHost {
   constructor(
     context: CaptureContext,
@@ -307,7 +311,10 @@ class CallHost extends TxnWriterHost {
     this.tool.onReply({ to: 'call', answer: null, bounds }, this.context);
   }
 
-  /** Throws, since no call of a tool is given up: a tool has no deadline, and writes only data that a store has accepted before. */
+  /**
+   * Throws, since the TiKV client never gives up a tool's request: a tool has no deadline, and writes only data that a store has accepted
+   * before.
+   */
   override onGaveUp({ spec }: Call): void {
     throw new AssertionError(`a tool's ${spec.body.kind} was given up`);
   }

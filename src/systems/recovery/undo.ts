@@ -138,7 +138,7 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
     this.update({ since: context.ctx.monotonicUs() });
     this.kvClient = new KvClient(this.name, this.name, this.options.span, this.state.pair.secondaryTs);
     this.kvClient.start(context);
-    // A capture that crashed during a commit has left locks, which hold back the resolved ts.
+    // A capture that crashed during a commit may have left locks, which hold back the resolved ts.
     this.resolver.start(context);
   }
 
