@@ -42,7 +42,7 @@ type Topic = readonly SharedLog<QueueRecord>[];
 export class BrokerActor implements Actor {
   readonly groupCommit = true;
   private topics = new Map<string, Topic>();
-  /** By topic, the watermark that was appended last. Every partition gets each watermark. */
+  /** By topic, the watermark that was appended last. Each watermark goes to every partition that its producer uses. */
   private watermarks = new Map<string, Ts>();
   /** By topic: each watermark that was higher than all before it, and when it was appended. */
   private watermarkHistory = new Map<string, SharedLog<{ readonly ts: Ts; readonly atUs: number }>>();

@@ -10,7 +10,7 @@ import type { Message } from '../../sim/actor.ts';
 export interface QueueRecord {
   readonly key: string;
   readonly value: string;
-  /** The user key and commit ts of each change in the message, for the trace. On the wire they are part of `value`. */
+  /** The user key and commit ts of each change in the message, for the trace. On the wire they are encoded in `key` and `value`. */
   readonly changes: readonly QueueChange[];
   /** If above 0, the message is a watermark: every change up to this ts has been sent. */
   readonly watermark: Ts;
