@@ -276,7 +276,7 @@ export interface ClusterOptions {
   readonly config?: SystemConfig;
 }
 
-/** Creates a test cluster of etcd, captures, one upstream store and one recovery store. */
+/** Creates a test cluster of etcd, captures, one upstream store and one downstream store. */
 export function captureCluster(
   changefeeds: readonly ConfiguredChangefeed[],
   options: ClusterOptions = {},

@@ -15,7 +15,7 @@ import { PD_QUIET, STORE_QUIET } from './quiet.ts';
 
 /** A small upstream cluster for tests: one PD, stores in one AZ each, and a client. */
 
-/** Settings for fast tests: intervals have the ratios of the real ones, at a tenth of their length. */
+/** Settings for fast tests. Many intervals are shorter than the real ones: the Raft tick and the leader lease are a tenth as long. */
 export const TEST_CONFIG: SystemConfig = configWith({
   raft: {
     tickUs: 100_000,
@@ -92,7 +92,7 @@ export interface MiniOptions {
   readonly config?: SystemConfig;
 }
 
-/** Returns a small counter workload, like the one that the test matrix uses. */
+/** Returns a counter workload that reads back what it writes, without pauses. */
 export function counter(threads: number, keys: number): CounterSpec {
   return {
     kind: 'counter',

@@ -1,6 +1,6 @@
 import type { PdConfig, StoreConfig } from '../../model/config.ts';
 
-/** Settings for tests in which PD must not schedule anything by itself. The limits are PD's defaults. */
+/** Settings for tests in which PD must not schedule anything by itself. The `*ScheduleLimit` values are PD's defaults. */
 export const PD_QUIET = {
   schedulers: ['joint-state-checker'],
   etcdTickUs: 500_000,
