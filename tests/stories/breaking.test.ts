@@ -28,7 +28,7 @@ describe('"Now break it"', () => {
     };
     expect(await receiptBefore(5_000_000)).toBeNull();
     expect(await receiptBefore(7_000_000)).toMatchObject({
-      told: { value: 1000 },
+      promised: { value: 1000 },
       found: { value: 967 },
       holds: false,
     });
@@ -41,7 +41,7 @@ describe('"Now break it"', () => {
       seed: 1,
     });
     expect(both).toMatchObject({
-      value: { receipt: { told: { label: 'firstSum' }, holds: false } },
+      value: { receipt: { promised: { label: 'firstSum' }, holds: false } },
     });
   });
 });
