@@ -30,16 +30,8 @@ export function removesMajority(leader: FuzzPeer, changes: readonly ConfChangeSi
 
 /** True if the changes might leave no voter. The proposer must avoid such a change, because applying it is a bug. */
 export function wouldEmpty(peer: FuzzPeer, changes: readonly ConfChangeSingle[]): boolean {
-  const { incoming, outgoing } = peer.raw.config;
+  const { incoming } = peer.raw.config;
   if (peer.raw.role !== 'leader') return true;
   const removedIds = new Set(changes.filter((c) => c.type !== 'add-node').map((c) => c.nodeId));
-  const remainingVoters = incoming.filter((id) => !removedIds.has(id));
-  if (remainingVoters.length === 0) return true;
-  // A simple change may add or remove only one voter.
-  const addedCount = changes.filter((c) => c.type === 'add-node' && !incoming.includes(c.nodeId)).length;
-  return (
-    changes.length === 1 &&
-    outgoing.length === 0 &&
-    addedCount + (incoming.length - remainingVoters.length) > 1
-  );
+  return incoming.every((id) => removedIds.has(id));
 }
