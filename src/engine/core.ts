@@ -404,11 +404,11 @@ export class EngineCore implements Omit<
   impossible(given: Action): RefusalStatement | null {
     const { schedule, world } = this.run;
     const action = resolveProcessRoles(given, world);
-    const state = schedule.situation(this.document, world);
+    const preconditions = schedule.preconditionState(this.document, world);
     const unfit = whySinkIsUnfit(action, world.now, this.document);
     return (
-      whyActionIsImpossible(action, state) ??
-      whyUserActionIsRefused(action, state) ??
+      whyActionIsImpossible(action, preconditions) ??
+      whyUserActionIsRefused(action, preconditions) ??
       (unfit === null ? whyFaultIsFutile(action, world) : ['no.sink', unfit])
     );
   }

@@ -8,34 +8,34 @@ import { PEER_COLUMNS, readPeer } from './peer-columns.ts';
 /** Rebuilds frames on the page, each from the previous frame and the worker's packet. */
 export class FrameUnpacker {
   private id = 0;
-  private before: Frame | null = null;
-  private marksBefore: readonly TimeAxisMark[] = [];
+  private previousFrame: Frame | null = null;
+  private previousMarks: readonly TimeAxisMark[] = [];
 
   /** Decodes the next frame. Throws `AssertionError` if `packet` is not based on the page's previous frame: no packet may be lost. */
   frame(packet: FramePacket): Frame {
-    const { before } = this;
+    const { previousFrame } = this;
     assert(packet.base === this.id, `frame ${packet.id} follows ${packet.base}, the page has ${this.id}`);
     this.id = packet.id;
     const tables = TABLE_NAMES.map((name, at) => {
-      const rows: readonly unknown[] | undefined = before?.[name];
+      const rows: readonly unknown[] | undefined = previousFrame?.[name];
       return [name, rowsOf(rows, packet.tables[at] ?? null)] as const;
     });
     const singles = FIELDS_SENT_WHOLE.map((name, at) => {
       const single = packet.singles[at];
-      return [name, single === 'same' ? (before?.[name] ?? null) : single] as const;
+      return [name, single === 'same' ? (previousFrame?.[name] ?? null) : single] as const;
     });
     // The cast is safe: the packet was encoded with the same lists of field names, so every field of a frame is present.
-    this.before = {
+    this.previousFrame = {
       ...packet.head,
-      peers: peersOf(before?.peers, packet.peers),
+      peers: peersOf(previousFrame?.peers, packet.peers),
       ...Object.fromEntries([...tables, ...singles]),
     } as Frame;
-    return this.before;
+    return this.previousFrame;
   }
 
   marks(marks: readonly TimeAxisMark[] | null): readonly TimeAxisMark[] {
-    if (marks !== null) this.marksBefore = marks;
-    return this.marksBefore;
+    if (marks !== null) this.previousMarks = marks;
+    return this.previousMarks;
   }
 }
 

@@ -41,18 +41,18 @@ const LEARNER = ROLE + 3;
 export const PEER_COLUMNS = ROLE + 4;
 
 /** Encodes a peer row into `columns`, starting at index `at`. */
-export function writePeer(row: PeerRow, columns: Float64Array, at: number): void {
+export function writePeer(row: PeerRow, columns: Float64Array, offset: number): void {
   NUMBERS.forEach((name, index) => {
-    columns[at + index] = row[name];
+    columns[offset + index] = row[name];
   });
-  columns[at + ROLE] = placeOf(row.role, ROLES);
-  columns[at + MEMBER] = placeOf(row.member, MEMBERS);
-  columns[at + NOTE] = placeOf(row.note, NOTES);
-  columns[at + LEARNER] = row.learner ? 1 : 0;
+  columns[offset + ROLE] = placeOf(row.role, ROLES);
+  columns[offset + MEMBER] = placeOf(row.member, MEMBERS);
+  columns[offset + NOTE] = placeOf(row.note, NOTES);
+  columns[offset + LEARNER] = row.learner ? 1 : 0;
 }
 
-export function readPeer(columns: Float64Array, at: number): PeerRow {
-  const number = (index: number) => columns[at + index] ?? 0;
+export function readPeer(columns: Float64Array, offset: number): PeerRow {
+  const number = (index: number) => columns[offset + index] ?? 0;
   return {
     region: number(0),
     store: number(1),

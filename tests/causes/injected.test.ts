@@ -7,9 +7,7 @@ import { framesOf } from './play.ts';
 import type { WaiterWithCause } from '../../src/model/cause.ts';
 import type { Injection, SetupId } from './cases.ts';
 
-const CASES = SETUP_IDS.flatMap((setup) =>
-  injectionsOf(setup).map((injection) => ({ setup, harm: injection })),
-);
+const CASES = SETUP_IDS.flatMap((setup) => injectionsOf(setup).map((injection) => ({ setup, injection })));
 
 describe.each([
   ['watchable', 7],
@@ -26,15 +24,14 @@ describe.each([
     expect(frames.at(-1)?.outcome.service.answered).toBeGreaterThan(50);
   });
 
-  test.each(partOf(CASES, 2 * nth).map(({ setup, harm }) => [setup, harm.action, harm] as const))(
-    'the cause is the harm or its recovery: %s, %s',
-    (setup, _, injection) => {
-      const frames = framesOf(setup, timers, [injection]);
-      expect(wrongIn(frames, timers, [injection])).toEqual([]);
-      for (const { cause } of frames.flatMap(({ outcome }) => currentWaitsOf(outcome)))
-        samples[cause.end === 'unknown' ? 'unknown' : 'known']++;
-    },
-  );
+  test.each(
+    partOf(CASES, 2 * nth).map(({ setup, injection }) => [setup, injection.action, injection] as const),
+  )('the cause is the fault or its recovery: %s, %s', (setup, _, injection) => {
+    const frames = framesOf(setup, timers, [injection]);
+    expect(wrongIn(frames, timers, [injection])).toEqual([]);
+    for (const { cause } of frames.flatMap(({ outcome }) => currentWaitsOf(outcome)))
+      samples[cause.end === 'unknown' ? 'unknown' : 'known']++;
+  });
 
   afterAll(() => {
     if (19 * samples.unknown > samples.known)
@@ -42,7 +39,7 @@ describe.each([
   });
 });
 
-describe('with two harms', () => {
+describe('with two faults', () => {
   test.each([
     ['raw', stop('kill', 'capture-b'), stop('kill', 'pd-3')],
     ['raw', stop('kill', 'r-store-101'), fault('stall-disk process=store-3')],
@@ -78,7 +75,7 @@ describe('with two harms', () => {
   });
 });
 
-describe('with a request during the harm', () => {
+describe('with a request during the fault', () => {
   /** The causes of each kind of waiter, some seconds after the request. */
   function waitsAfter(setup: SetupId, injection: Injection, request: string) {
     return framesOf(setup, 'watchable', [injection], [request], 8_900)

@@ -347,5 +347,5 @@ test.each([
   const fast = engineOf({ ...engine.doc, rate: 50 });
   fast.advance(engine.at, Infinity, true);
   expect(narrateRun(fast, story, 0, Infinity).plain).toBe(slow);
-  expect(flowAt(fast, story)?.told).toEqual(flow.told);
+  expect(flowAt(fast, story)?.diagram).toEqual(flow.diagram);
 });

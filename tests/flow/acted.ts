@@ -77,5 +77,5 @@ export function flowAt(engine: EngineCore, story: ScenarioDoc) {
   const recorder = new MessageFlowRecorder(engine.copyAt(action.spec.from - 1));
   while (!recorder.advance(messageRecordingEndTime(action.spec), 10_000));
   const flow = buildMessageFlow(action.spec, recorder.recording);
-  return { action, flow, told: buildFlowDiagram(action, flow) };
+  return { action, flow, diagram: buildFlowDiagram(action, flow) };
 }

@@ -117,7 +117,7 @@ describe.each(DESIGNS)('in %s', (id, at, buttons) => {
       const found = flowAfter(engine, story, button, forUs);
       expect(found === null).toBe(needs === null);
       if (found === null) return;
-      const text = flowToMermaid(found.told);
+      const text = flowToMermaid(found.diagram);
       expect(text).toMatch(new RegExp((needs ?? []).join('[^]*')));
       expect(text).not.toMatch(/client|append: (write|transaction)|store_\d->>capture_.: row/);
       expect(lanesEndingOnErrors(found.flow)).toEqual([]);
@@ -130,7 +130,7 @@ describe.each(['tso', 'hlc'])('on the first screen, with %s', (generation) => {
   const story = generation === 'hlc' ? changedScenario(plain, [], ['config.causalTs.generation=hlc']) : plain;
   test.each(['split', 'merge', 'move'])('%s draws each attempt of its test write', (button) => {
     const engine = acted(story, 1.5 * S, () => [], 0);
-    const { flow, told, action } = must(flowAfter(engine, story, button, 400 * MS), 'a flow');
+    const { flow, diagram, action } = must(flowAfter(engine, story, button, 400 * MS), 'a flow');
     const sent = engine
       .spaceTime(1.5 * S, engine.at, 0, ({ message }) => ({
         what: JSON.stringify(message),
@@ -148,6 +148,6 @@ describe.each(['tso', 'hlc'])('on the first screen, with %s', (generation) => {
     expect(ofClient).toHaveLength(2 * sent.length);
     expect(ofClient.at(-1)?.content).toMatchObject({ what: 'raw.write-response', name: 'RawPutResponse' });
     expect(lanesEndingOnErrors(flow)).toEqual([]);
-    if (button === 'move') expect(barAfter(told, 'it leads')).toMatch(/^leads Region \d$/);
+    if (button === 'move') expect(barAfter(diagram, 'it leads')).toMatch(/^leads Region \d$/);
   });
 });

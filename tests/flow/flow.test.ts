@@ -194,8 +194,8 @@ function expectComplete(
   found: ReturnType<typeof flowAt>,
   needs: readonly string[],
 ): void {
-  const { action, flow, told } = must(found, 'a flow');
-  const text = flowToMermaid(told).replaceAll(/ \(\w+\)$/gm, '');
+  const { action, flow, diagram } = must(found, 'a flow');
+  const text = flowToMermaid(diagram).replaceAll(/ \(\w+\)$/gm, '');
   expect(
     needs.filter((need) => !new RegExp(need, 'm').test(text)),
     text,
@@ -203,9 +203,9 @@ function expectComplete(
   expect([action.isFinished, isFlowWorthDrawing(action, flow)], text).toEqual([true, true]);
   expect(flow.arrows.length, text).toBeLessThanOrEqual(35);
   expectInTrace(engine, flow);
-  expectOrdered(told);
+  expectOrdered(diagram);
   expectVotes(flow);
-  expectLegible(told);
+  expectLegible(diagram);
 }
 
 describe.each(CASES)('the flow of %s', (name, choose, forUs, needs) => {
@@ -237,7 +237,7 @@ test.each(TEST_ALL ? SEEDS : [storyOf('a-store-dies').seed])(
     const engine = acted(story, 0, () => [], 6.2 * S);
     const found = flowAt(engine, story);
     expectComplete(engine, found, [...ELECTION, ...RETRY, 'timestamps\\?', ': timestamps$']);
-    const { columns } = must(found, 'a flow').told;
+    const { columns } = must(found, 'a flow').diagram;
     expect(columns).toContainEqual(expect.objectContaining({ is: 'role', words: 'down' }));
     expect(columns).toContainEqual(
       expect.objectContaining({ is: 'step', number: 2, timer: expect.stringMatching(/tick$/) }),
@@ -248,9 +248,9 @@ test.each(TEST_ALL ? SEEDS : [storyOf('a-store-dies').seed])(
 test('an unfinished flow shows the steps that are expected, and a disaster gives way to all messages', () => {
   const story = storyFor(1);
   const engine = acted(story, 1.6 * S, (run) => [capture(false)(run.frame(), Rng.fromSeed(1))], 100 * MS);
-  const { action, flow, told } = must(flowAt(engine, story), 'a flow');
+  const { action, flow, diagram } = must(flowAt(engine, story), 'a flow');
   expect([flow.arrows, isFlowWorthDrawing(action, flow)]).toEqual([[], true]);
-  expect(told.columns.filter(({ at }) => at === Infinity)).toHaveLength(4);
+  expect(diagram.columns.filter(({ at }) => at === Infinity)).toHaveLength(4);
 
   const undo = storyOf('dr-undo', { commands: [] });
   const lost = must(
@@ -280,7 +280,7 @@ test('a transaction has no flow, since the workload’s messages would be drawn 
 test('a visitor’s key is text in Mermaid', () => {
   const story = storyFor(1);
   const engine = acted(story, S, () => [{ do: 'put', key: 'a;<b>#%%\\n', value: '1' }], 50 * MS);
-  const text = flowToMermaid(must(flowAt(engine, story), 'a flow').told);
+  const text = flowToMermaid(must(flowAt(engine, story), 'a flow').diagram);
   expect(text).toContain('a#59;#60;b#62;#35;#37;#37;#92;');
   expect(text.replaceAll(/#\d+;|-?->>/g, '')).not.toMatch(/[;<>#%\\]/);
 });

@@ -77,7 +77,7 @@ describe.each(
     (rule) => [rule.id, rule] as const,
   ),
 )('without %s', { timeout: 120_000 }, (id, rule) => {
-  test('the receipt and the headline tell the harm', async () => {
+  test('the receipt and the headline describe the violation', async () => {
     expectViolationDescribed(rule, (await explained(id)).both);
   });
 
@@ -94,7 +94,7 @@ describe.each(
   // To record another rule, add an empty file of its name and set `TEST_ALL=1`. Read whatever `UPDATE_GOLDEN=1` changes: the records judge nothing else.
   const record = RECORDED.find((each) => each.rule === id);
   if (record !== undefined)
-    test('the harm is explained as recorded', async () => {
+    test('the violation is explained as recorded', async () => {
       const { both, fork } = await explained(id);
       const text = `${[fork.origin.says[0], ...explanationOf(both, fork)].join('\n')}\n`;
       if (env['UPDATE_GOLDEN'] === '1') writeFileSync(record.file, text);

@@ -50,7 +50,7 @@ export function explanationOf(both: BrokenRuleResult, fork: ForkExplanation): st
       [formatSeconds(at), text, isStep ? `* ${lapse}` : ''].filter(Boolean).join(' '),
     ),
     ...[...needs.named, ...needs.folded].map((command) => `needs: ${command}`),
-    `harm: ${origin}`,
+    `violation: ${origin}`,
   ];
 }
 

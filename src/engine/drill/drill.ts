@@ -189,7 +189,7 @@ function copyOf({ run, analysis }: Judged): Judged {
 /** Performs `action` as a command at the current time, so that the copy's commands can replay it. Returns the refusal, or null. */
 function act(run: Run, action: Action): RefusalStatement | null {
   const { scenario, world, schedule } = run;
-  const reason = whyActionIsImpossible(action, schedule.situation(scenario, world));
+  const reason = whyActionIsImpossible(action, schedule.preconditionState(scenario, world));
   if (reason !== null) return reason;
   run.scenario = {
     ...scenario,

@@ -23,18 +23,18 @@ export function simulateTradeOffPoint(scenario: ScenarioDoc): PointResults {
 
 /** Plays a run and measures it as the page does, but keeps no keyframes and no trace. */
 function play(run: Run): PointResults {
-  const witness = new AnalysisHistory(run.scenario, true);
+  const analysis = new AnalysisHistory(run.scenario, true);
   const meter = attachMeter(new RunMeter(run), run);
-  run.checker = witness;
+  run.checker = analysis;
   run.advance(run.scenario.untilUs, Infinity);
 
-  const { outcome } = outcomeOf(run, witness.checkResults(run));
+  const { outcome } = outcomeOf(run, analysis.checkResults(run));
   const { figures, streams } = summarizeTimeRange(
-    { run, meter, analysis: witness.analysis },
+    { run, meter, analysis: analysis.analysis },
     0,
     run.world.now,
   );
-  const tooShort = whyTooShort(run, meter, witness, outcome);
+  const tooShort = whyTooShort(run, meter, analysis, outcome);
   return (streams.length > 0 ? streams : [{ figures }]).map((each) => ({
     ...tradeOffPointOf(outcome, run.schedule.refusals, each.figures, tooShort),
     fingerprint: run.world.fingerprint.hex(),

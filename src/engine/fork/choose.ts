@@ -40,9 +40,9 @@ export function chooseExplainingEvents(
   areFaultsNeeded: boolean,
 ): ExplainingEvents {
   const past = recordsBeforeViolation(broken.records, origin);
-  const witnesses = evidenceFindersOf(origin.says);
-  const evidence = (witnesses.length > 0 ? witnesses : [violatingWriteFinder(origin.says)]).flatMap(
-    (witness) => witness(past),
+  const finders = evidenceFindersOf(origin.says);
+  const evidence = (finders.length > 0 ? finders : [violatingWriteFinder(origin.says)]).flatMap((finder) =>
+    finder(past),
   );
   const relevance = eventRelevanceScorer(evidence, step?.by ?? '');
   const isElsewhere = unrelatedEventPredicate(evidence, past);

@@ -11,8 +11,7 @@ import {
 } from './evidence-finders.ts';
 import { recordTimesMs } from './testing.ts';
 
-const found = (witness: EvidenceFinder, trace: string) =>
-  recordTimesMs(witness(parseTestTrace(trace).records));
+const found = (finder: EvidenceFinder, trace: string) => recordTimesMs(finder(parseTestTrace(trace).records));
 
 describe('a write that hides later ones', () => {
   /** The writes come at 1 ms, 2 ms and so on. */

@@ -43,7 +43,7 @@ export const chainFinders =
     more: (event: Event) => readonly EvidenceFinder[],
   ): EvidenceFinder =>
   (past) =>
-    lead(past).flatMap((record) => [record, ...more(record.event).flatMap((witness) => witness(past))]);
+    lead(past).flatMap((record) => [record, ...more(record.event).flatMap((finder) => finder(past))]);
 
 /**
  * Finds a write of a key that hides later writes because its timestamp is larger, and the last `count` of the hidden writes. If there is no
@@ -106,8 +106,8 @@ export const downstreamOverwriteFinders = (key: string, ts: Ts): readonly Eviden
 export const finderWithFallback =
   (wanted: readonly EvidenceFinder[], others: readonly EvidenceFinder[]): EvidenceFinder =>
   (past) => {
-    const found = wanted.flatMap((witness) => witness(past));
-    return found.length > 0 ? found : others.flatMap((witness) => witness(past));
+    const found = wanted.flatMap((finder) => finder(past));
+    return found.length > 0 ? found : others.flatMap((finder) => finder(past));
   };
 
 /** Finds a resolved ts that had already passed a raw write's timestamp when the write was proposed. */

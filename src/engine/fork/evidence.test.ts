@@ -465,7 +465,7 @@ test.each(CASES.map(([shows, says, trace]) => [says[0], shows, says, trace] as c
       event,
     }));
     const chosen = new Set(
-      evidenceFindersOf(testViolation(0, ...says).says).flatMap((witness) => witness(past)),
+      evidenceFindersOf(testViolation(0, ...says).says).flatMap((finder) => finder(past)),
     );
     expect([...chosen].map(({ n }) => n - misses.length).sort((a, b) => a - b)).toEqual(
       trace.flatMap((line, i) => (isWanted(line) ? i : [])),

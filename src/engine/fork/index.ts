@@ -42,7 +42,7 @@ export function* buildForkExplanation({
       : findStepWhereRuleMatters(scenario, rule, checksThatMustPass(origin, violation), origin);
   const fullSearch = yield* withProgressRange([0, 0.5], search);
   const past = recordsBeforeViolation(fullSearch.broken.records, origin);
-  const evidence = evidenceFindersOf(origin.says).flatMap((witness) => witness(past));
+  const evidence = evidenceFindersOf(origin.says).flatMap((finder) => finder(past));
   const witnessed = ddlCommandIndexesOf(evidence, past, scenario.commands);
   const minimiseTask = minimiseFailingCommands(
     scenario,

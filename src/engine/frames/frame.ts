@@ -371,7 +371,8 @@ function processRows({ world, scenario, schedule }: Run): ProcessRow[] {
     const { id, kind, cluster, zone, health } = process;
     const isGone =
       health === 'down' &&
-      whyActionIsImpossible({ do: 'restart', process: id }, schedule.situation(scenario, world)) !== null;
+      whyActionIsImpossible({ do: 'restart', process: id }, schedule.preconditionState(scenario, world)) !==
+        null;
     rows.push({
       id,
       kind,

@@ -8,7 +8,7 @@ import type { Run } from '../run/run.ts';
  * has its own text, in `ui/offers/`.
  */
 export function buildOfferedAction(words: string, action: Action, run: Run): OfferedAction {
-  const state = run.schedule.situation(run.scenario, run.world);
+  const state = run.schedule.preconditionState(run.scenario, run.world);
   return {
     words,
     action,

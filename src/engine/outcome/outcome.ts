@@ -69,28 +69,30 @@ function notCarriedOut(
   { schedule, scenario, world, state, watch }: Run,
   present: CauseSearchContext,
 ): UnfulfilledCommand[] {
-  return schedule.orders.unfinished(schedule.situation(scenario, world)).flatMap(({ at, order, ...each }) => {
-    const ageUs = world.now - at;
-    const mayHaveCause = each.state === 'waiting' || each.why[0] === 'cancel.timed-out';
-    const obstacle =
-      mayHaveCause && ageUs > readOutageThresholdUs(watch.thresholds.waitsUs)
-        ? adminOrderObstacle(order, present)
-        : null;
-    // A transfer of leadership copies nothing, so it has no reason to take long.
-    const isTransfer = order[0] === 'operator' && order[2].type === 'transfer-leader';
-    const isLate =
-      blocksAllProgress(obstacle) || (ageUs > LATE_US && (isTransfer || !AT_WORK.includes(each.why[0])));
-    const hasCause =
-      each.state === 'waiting'
-        ? isLate && (obstacle !== null || !isTransfer)
-        : blocksAllProgress(obstacle) && (obstacle?.since ?? Infinity) <= at + LATE_US;
-    if (each.state === 'waiting' && state === 'running' && !isLate) return [];
-    return {
-      ...each,
-      atMs: at / US_PER_MS,
-      cause: hasCause ? causeOfObstacle(obstacle, at) : null,
-    };
-  });
+  return schedule.orders
+    .unfinished(schedule.preconditionState(scenario, world))
+    .flatMap(({ at, order, ...each }) => {
+      const ageUs = world.now - at;
+      const mayHaveCause = each.state === 'waiting' || each.why[0] === 'cancel.timed-out';
+      const obstacle =
+        mayHaveCause && ageUs > readOutageThresholdUs(watch.thresholds.waitsUs)
+          ? adminOrderObstacle(order, present)
+          : null;
+      // A transfer of leadership copies nothing, so it has no reason to take long.
+      const isTransfer = order[0] === 'operator' && order[2].type === 'transfer-leader';
+      const isLate =
+        blocksAllProgress(obstacle) || (ageUs > LATE_US && (isTransfer || !AT_WORK.includes(each.why[0])));
+      const hasCause =
+        each.state === 'waiting'
+          ? isLate && (obstacle !== null || !isTransfer)
+          : blocksAllProgress(obstacle) && (obstacle?.since ?? Infinity) <= at + LATE_US;
+      if (each.state === 'waiting' && state === 'running' && !isLate) return [];
+      return {
+        ...each,
+        atMs: at / US_PER_MS,
+        cause: hasCause ? causeOfObstacle(obstacle, at) : null,
+      };
+    });
 }
 
 function weighted(gap: Gap, scenario: ScenarioDoc): Gap {

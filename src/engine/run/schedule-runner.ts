@@ -183,7 +183,7 @@ export class ScheduleRunner implements StateFromCommands {
     };
     if (this.loadsDueAt <= now) {
       this.loadsDueAt = Infinity;
-      world.external(() => tellClientsTheirLoad(this.situation(scenario, world)));
+      world.external(() => tellClientsTheirLoad(this.preconditionState(scenario, world)));
       return;
     }
     const due = this.awaitedEntries.find((entry) => entry.dueAt <= now);
@@ -216,7 +216,7 @@ export class ScheduleRunner implements StateFromCommands {
     if (command !== undefined && command.at <= now) this.execute(command, scenario, world, stage);
   }
 
-  situation(scenario: ScenarioDoc, world: World): ActionPreconditionState {
+  preconditionState(scenario: ScenarioDoc, world: World): ActionPreconditionState {
     return { scenario, world, commandState: this };
   }
 
@@ -241,14 +241,14 @@ export class ScheduleRunner implements StateFromCommands {
     this.executed++;
     const id = `c${this.executed}`;
     const action = resolveProcessRoles(actionOf(command), world);
-    const reason = whyActionIsImpossible(action, this.situation(scenario, world));
+    const reason = whyActionIsImpossible(action, this.preconditionState(scenario, world));
     world.external(() => {
       if (reason !== null) {
         this.refusals = [...this.refusals, { id, at: world.now, action, reason }];
         world.trace('', { kind: 'command.refused', id, action: action.do, reason });
         return;
       }
-      const refusal = whyUserActionIsRefused(action, this.situation(scenario, world));
+      const refusal = whyUserActionIsRefused(action, this.preconditionState(scenario, world));
       if (refusal !== null)
         this.discouraged = [...this.discouraged, { id, at: world.now, action, reason: refusal }];
       const says = describeActionWithNames(action, world);

@@ -25,9 +25,9 @@ export function highlightsOfCommand(command: ScenarioCommand, data: CommandNarra
     const { frozen, closed } = mergeEventsOf(command, data);
     if (frozen !== undefined && hasHappened(closed, data)) return { seam: frozen };
   } else if (command.do === 'transferLeader') {
-    const { told, elected } = leaderTransferEventsOf(command, data);
-    if (told !== undefined && hasHappened(elected, data))
-      return { transfer: { region: told.region, from: told.store, to: told.to } };
+    const { started, elected } = leaderTransferEventsOf(command, data);
+    if (started !== undefined && hasHappened(elected, data))
+      return { transfer: { region: started.region, from: started.store, to: started.to } };
   } else if (command.do === 'kill' || command.do === 'drainCapture') {
     const lostSpans =
       data.experiment?.before?.spans.filter(({ process }) => process === command.process) ?? [];

@@ -40,7 +40,7 @@ export function leaderTransferEventsOf(
   { region, store }: ActionOf['transferLeader'],
   data: CommandNarrationData,
 ) {
-  const firstEvent = firstEventSinceCommand(
+  const started = firstEventSinceCommand(
     data,
     'raft.transfer-started',
     (event) => event.region === region && event.to === store,
@@ -51,7 +51,7 @@ export function leaderTransferEventsOf(
     (event) => event.region === region && event.store === store && event.role === 'candidate',
   );
   const elected = leaderOf(data, region, store);
-  return { told: firstEvent, asks: candidacy, elected, ready: readyAfter(data, region, elected, store) };
+  return { started, asks: candidacy, elected, ready: readyAfter(data, region, elected, store) };
 }
 
 export function splitProtocolSteps(
@@ -90,10 +90,10 @@ export function leaderTransferProtocolSteps(
   action: ActionOf['transferLeader'],
   data: CommandNarrationData,
 ): ProtocolStep[] {
-  const { told, asks, elected, ready } = leaderTransferEventsOf(action, data);
+  const { started, asks, elected, ready } = leaderTransferEventsOf(action, data);
   const { steps } = say.story;
   return [
-    expectedProtocolStep(steps.campaignNow, told),
+    expectedProtocolStep(steps.campaignNow, started),
     expectedProtocolStep(steps.asksForVotes, asks),
     expectedProtocolStep(steps.leads, elected),
     expectedProtocolStep(ready?.kind === 'ts.led' ? clockStep(ready, data) : steps.freshTimestamps, ready),

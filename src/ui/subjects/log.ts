@@ -47,7 +47,7 @@ export function raftLogPictureAt(
   line: number | null = null,
   peers: readonly PeerRow[] = [],
 ): LogPicture {
-  const { replicas, told } = replicaLogsAt(records, region, at);
+  const { replicas, acked } = replicaLogsAt(records, region, at);
   const all = [...replicas.values()];
   const knownIndexes = all.flatMap(({ entries, lost }) => [...entries.keys(), ...lost.keys()]);
   const [oldest, newest] = [Math.min(...knownIndexes), Math.max(0, ...knownIndexes)];
@@ -74,7 +74,7 @@ export function raftLogPictureAt(
         lost: lost.get(index) ?? null,
       })),
     }));
-  return { region, indexes, rows, acked: told.filter(({ index }) => indexes.includes(index)) };
+  return { region, indexes, rows, acked: acked.filter(({ index }) => indexes.includes(index)) };
 }
 
 function around(index: number): number[] {

@@ -68,7 +68,7 @@ export function replicaLogsAt(records: readonly TraceRecord[], region: RegionId,
       else note(replica, record);
     }
   }
-  return { replicas, told: ackedWritesIn(past, proposals) };
+  return { replicas, acked: ackedWritesIn(past, proposals) };
 }
 
 /** Returns the change that an entry makes to its Region's range or peers; undefined for other entries. */

@@ -22,13 +22,14 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
     const [from, to] = [timeline.hold?.from ?? now, Math.min(now, timeline.hold?.to ?? now)];
     const colour = txnColour(colourOfTxn(timeline.name, txns.names), colours);
     return to - from >= LONG_RESOLVED_TS_HOLD_US && to > axis.window.from
-      ? [{ life: timeline, from, to, colour }]
+      ? [{ timeline, from, to, colour }]
       : [];
   });
   // Skip a period in which an unnamed transaction held back the resolved ts if it overlaps an earlier period. A dead client leaves several
   // at once, and their shading would add up.
   const separateHolds = holdPeriods.filter(
-    ({ life, from }, i) => life.name !== null || holdPeriods.slice(0, i).every(({ to }) => to <= from),
+    ({ timeline, from }, i) =>
+      timeline.name !== null || holdPeriods.slice(0, i).every(({ to }) => to <= from),
   );
   const bands = separateHolds.map(({ from, to, colour }): PlotLayer => ({
     is: 'band',
@@ -37,7 +38,7 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
     colour,
     opacity: 0.11,
   }));
-  const ofNamed = bands.filter((_, i) => separateHolds[i]?.life.name !== null);
+  const ofNamed = bands.filter((_, i) => separateHolds[i]?.timeline.name !== null);
   // Label the last period in which a transaction held back the resolved ts. The label goes at the bottom of the latency plot or, for an
   // unnamed transaction, at the top of the lag plot.
   const last = separateHolds.at(-1);
@@ -54,7 +55,7 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
       ? []
       : [text(words, x, y, textStyle)];
   };
-  const name = last?.life.name;
+  const name = last?.timeline.name;
   return plots.map((plot) => {
     const { box, layers, notes = [] } = plot;
     if (box === layout.latency) {

@@ -35,11 +35,11 @@ export function FailureForkView({ fork, both, onOpen }: ForkProps) {
   const isWide = useWindowSize().w >= WIDE_PX;
   // On a large screen the diagram of the race grows with the text around it. It never shrinks, since its labels would be too small.
   const scale = Math.max(1, useDisplayMode().unit);
-  const { told, race } = useMemo(() => {
+  const { description, race } = useMemo(() => {
     const all = describeFailureFork(fork, both);
-    return { told: all, race: fork.history && labelRaceHistory(fork, fork.history, all.names) };
+    return { description: all, race: fork.history && labelRaceHistory(fork, fork.history, all.names) };
   }, [fork, both]);
-  const { cards, needs, keys } = told;
+  const { cards, needs, keys } = description;
   const [stepped, move] = useShownStepCount(cards.length);
   // A narrow screen always shows all cards, since it has no buttons to step through them.
   const shownCount = isWide ? stepped : cards.length;
@@ -106,7 +106,7 @@ export function FailureForkView({ fork, both, onOpen }: ForkProps) {
       {layout === 'race' && race !== null && (
         <RaceHistoryDiagram history={race} {...{ shown: shownCount, scale }} />
       )}
-      <Endings {...{ fork, both, description: told, without, pair, onOpen }} />
+      <Endings {...{ fork, both, description, without, pair, onOpen }} />
       <div className="fork-notes">
         <Needs {...needs} isProved={fork.needs.isProved} />
         <p>{[...keys, layout === 'race' ? forkStrings().stretched : ''].join(' ')}</p>

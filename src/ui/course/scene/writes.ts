@@ -45,7 +45,7 @@ export function writeProgressAt(
   stores: readonly StoreId[],
   now: SimTime,
 ): WriteProgress[] {
-  const { replicas, told } = replicaLogsAt(records, 1, now);
+  const { replicas, acked } = replicaLogsAt(records, 1, now);
   const logs = stores.map((store) => replicas.get(store));
   const leader = logs.find((log) => log?.role === 'leader');
   const isIgnored = ({ index, term }: ReplicaLogEntry) =>
@@ -58,7 +58,7 @@ export function writeProgressAt(
     // Only copies of the newest term count towards the majority: a copy from an earlier leader is a different log entry.
     const term = Math.max(...held.map((entry) => entry?.term ?? 0));
     const isCommitted = held.some((entry, i) => entry !== undefined && entry.index <= (logs[i]?.commit ?? 0));
-    const answer = told.find((each) => each.at >= at && isSame(each));
+    const answer = acked.find((each) => each.at >= at && isSame(each));
     const copies = held.map((entry, i): ReplicaWriteState | null => {
       if (entry === undefined) {
         if (among(logs[i]?.lost) !== undefined) return { state: 'lost', savedUs: null };
