@@ -14,6 +14,7 @@ import { pdMemberBoxes } from './layout.ts';
 import type { StageLayout } from './layout.ts';
 import { LoadControl, loadControlBox } from './load-control.tsx';
 import { xOfWrite } from './render-state.ts';
+import { lessonIfOpen } from '../state/lesson.ts';
 import { say } from '../strings/index.ts';
 import { rectStyle, StageButton } from './stage-button.tsx';
 import type { StageRowProps } from './stage-button.tsx';
@@ -44,7 +45,9 @@ function AboveZones(props: StageRowProps) {
   const zone = frame.azs.find(({ id }) => id === frame.processes.find(({ kind }) => kind === 'client')?.az);
   const words = say.story.stage;
   const where = zone && words.inZone(say.story.inSentence(zoneName(zone)));
-  const w = loadControlBox(layout, frame.load).x;
+  // A lesson shows only what it teaches, so it has the load's control only once the load has changed.
+  const hasControl = lessonIfOpen(props.state) === null || frame.load.times !== 1;
+  const w = hasControl ? loadControlBox(layout, frame.load).x : client.x - 4;
   const neededW =
     18 * unit +
     textWidth(words.client, labelFont(15, unit, 600, 12)) +
@@ -63,7 +66,7 @@ function AboveZones(props: StageRowProps) {
         <b>{words.client}</b>
         {!isCompact && neededW <= w && <small>{where}</small>}
       </StageButton>
-      <LoadControl layout={layout} load={frame.load} />
+      {hasControl && <LoadControl layout={layout} load={frame.load} />}
       {layout.txnStrip === null && (props.txns?.drawn.length ?? 0) === 0 && <Pills {...props} />}
       <PdRow {...props} />
     </>
