@@ -93,7 +93,7 @@ export class BrokerActor implements Actor {
     const response: ProduceResponse = { kind: 'mq.produce-response', bytes: HEADER_BYTES, id };
     const usable = request.partitionsGiven ? Math.min(partitions, logs.length) : logs.length;
     const records = request.batches[0]?.records ?? [];
-    // A watermark or a schema change is the same for every partition, so the producer need not repartition it.
+    // A broadcast (a watermark, or a schema change for all partitions) is accepted even if the producer assumed a wrong partition count.
     const isBroadcast = ddl?.everywhere ?? records.some(({ watermark }) => watermark > TS_ZERO);
     if (usable !== partitions && !isBroadcast && ddl === undefined) {
       const refusal: ProduceResponse = { ...response, partitions: usable };

@@ -41,7 +41,7 @@ export interface Produce extends Message {
   readonly topic: string;
   /** The number of partitions that the producer has spread its messages over. A new topic is created with that many. */
   readonly partitions: number;
-  /** True if the producer wants no more than `partitions`, even if the topic has more. */
+  /** True if the producer uses at most `partitions` partitions. If false, it uses all that the topic has. */
   readonly partitionsGiven: boolean;
   readonly batches: readonly PartitionRecords[];
   /** Set if the request's only record is a schema change. It goes to all partitions if `everywhere`, and otherwise to partition 0. */
