@@ -56,10 +56,10 @@ export class ConsumerActor implements Actor {
   private pendingFetch = { id: 0, polls: 0 };
   private repeated = 0;
   private backwards = 0;
-  /** The commit ts of the newest schema change. A change at or below it is a duplicate. */
+  /** The commit ts of the newest schema change that was read. A schema change at or below it is a duplicate. */
   private ddlTs = '';
   private moves: readonly TableMove[] = [];
-  /** The rows above the watermark of partition 0, for which an earlier schema change may still arrive. */
+  /** The rows already read that are above partition 0's watermark. A schema change with a lower commit ts may still arrive after them. */
   private rowsAboveDdlWatermark: readonly (StoredRow & { readonly columns: readonly string[] })[] = [];
   private beforeDdl = 0;
 
@@ -76,7 +76,8 @@ export class ConsumerActor implements Actor {
     const answer = message as FetchResponse;
     if (answer.kind !== 'mq.fetch-response' || answer.id !== this.pendingFetch.id) return;
     this.pendingFetch = { id: answer.id, polls: 0 };
-    // Kafka guarantees no order among partitions. Partition 0 carries the schema changes, and is read last so that rows can precede their DDL.
+    // Kafka guarantees no order among partitions. To show this, partition 0, which carries the schema changes, is read last, so a row can
+    // arrive before the schema change that it depends on.
     for (const [partition, records] of [...answer.partitions.entries()].toReversed())
       for (const record of records) this.read(record, partition);
     this.offsets = answer.partitions.map(
@@ -190,7 +191,7 @@ export class ConsumerActor implements Actor {
     const added = / ADD COLUMN `(\w+)`/.exec(sql)?.[1] ?? '';
     for (const row of this.rowsAboveDdlWatermark)
       if (row.table === table && isLater(row.ts, ts) && row.columns.includes(added)) this.beforeDdl++;
-    // The message of a RENAME has the new name, and only its statement has the old one.
+    // The `table` field of a RENAME message is the new name. The old name appears only in the SQL text.
     const oldName = /^RENAME TABLE `(\w+)`\.`(\w+)`/.exec(sql)?.slice(1).join('.');
     if (oldName !== undefined) this.move({ ts, table: oldName, to: table });
     else if (type === 'TRUNCATE' || type === 'ERASE') this.move({ ts, table, to: null });
@@ -202,7 +203,7 @@ export class ConsumerActor implements Actor {
       const after = moved(record, move);
       if (after === record) continue;
       this.records.delete(keyOf(record));
-      // A later row may already have arrived under the new name.
+      // Keep a row that already arrived under the new table name, if it was committed after the rename.
       if (after !== null && !isLater(this.records.get(keyOf(after))?.ts ?? '', move.ts))
         this.records.set(keyOf(after), after);
     }
