@@ -24,7 +24,8 @@ interface BackupState extends BrState {
 const LOCK_FILE = 'backup.lock';
 
 /**
- * `tikv-br backup raw` (migration: br/pkg/task/backup_raw.go):
+ * The command `tikv-br backup raw`, which copies a range of raw keys to a folder of the object store
+ * (migration: br/pkg/task/backup_raw.go):
  *
  *     folder free? ──▶ backup ts = now − safe interval, held against GC ──▶ lock file ──▶ a file per Region ──▶ backupmeta
  *

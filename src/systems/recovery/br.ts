@@ -86,18 +86,21 @@ export abstract class Br<Options extends BrOptions, State extends BrState> exten
       reverse: false,
       keyOnly: false,
       versions: true,
-      // For a backup, the store first flushes its cached timestamps. A scan for the checksum does not need that.
+      // Before a backup's scan, the store flushes its cached timestamps, so that later writes are above the backup ts. The scan that
+      // verifies the checksum does not need that.
       flushes: this.state.clusterSum === null,
     };
     this.call([startKey], { ...body, bytes: REQUEST_BYTES }, context);
   }
 
-  /** Returns the key at which the tool's range continues after a Region, or null at the end of the range. */
+  /**
+   * Returns the key at which the backup or restore continues after the given Region, or null if the Region reaches the end of its range.
+   */
   protected nextKeyAfter({ endKey }: KeyRange): string | null {
     return endKey === '' || endKey >= this.state.meta.endKey ? null : endKey;
   }
 
-  /** Counts the rows, and sleeps as long as they take at the rate limit. */
+  /** Adds the rows to the totals and the checksum, and sleeps for as long as copying them takes at the rate limit. */
   protected pace(rows: readonly ScannedRow[], context: CaptureContext): void {
     const { keys, bytes, sum } = this.state;
     const addedBytes = bytesOfRows(rows);

@@ -14,7 +14,8 @@ export interface FlashbackOptions extends RewindOptions {
   /** The ts to flash back to, or null for the secondary ts of the newest syncpoint. */
   readonly tso: Ts | null;
   /**
-   * The job that the tool had begun before a crash, or null. It is kept because the locked Regions no longer serve reads of the syncpoints.
+   * The flashback job that this process had begun before a crash, or null. It is kept because the syncpoint cannot be looked up again:
+   * Regions that are prepared for a flashback serve no reads.
    */
   readonly job: RewindState | null;
 }
@@ -23,7 +24,7 @@ interface FlashbackState extends RewindState {
   /** The key at which the current Region's request starts. */
   readonly key: string;
   readonly prepared: number;
-  /** The commit ts, fetched once all Regions are prepared. Null until then. */
+  /** The commit ts of the flashback's writes. It is fetched once all Regions are prepared, and is null until then. */
   readonly commitTs: Ts | null;
 }
 
@@ -66,8 +67,8 @@ export class Flashback extends Rewind<FlashbackOptions, FlashbackState> {
   }
 
   /**
-   * Returns an error if a DDL job has the syncpoint's commit ts. TiDB refuses a ts at which a job was running, and the owner executes a job
-   * while it writes a syncpoint of the same commit ts. Later schema changes are no obstacle: they are reverted with the rows.
+   * Returns an error if a DDL job has the syncpoint's commit ts. TiDB refuses a ts at which a job was running, and the changefeed's owner
+   * executes such a job while it writes the syncpoint. Later schema changes are no obstacle: they are reverted with the rows.
    */
   protected ddlConflict(
     { primaryTs, secondaryTs }: SyncpointPair,
@@ -89,7 +90,10 @@ export class Flashback extends Rewind<FlashbackOptions, FlashbackState> {
     this.transact([], [], context);
   }
 
-  /** Handles a new timestamp: the start ts before the first phase, or the commit ts before the second. */
+  /**
+   * Uses a new timestamp from PD as the start ts and begins to prepare the Regions or, once they are prepared, as the commit ts and begins
+   * to rewrite them.
+   */
   private onTs(ts: Ts, context: CaptureContext): void {
     const { prepared } = this.state;
     this.update(prepared === 0 ? { startTs: ts } : { commitTs: ts });

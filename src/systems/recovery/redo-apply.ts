@@ -24,7 +24,7 @@ import { Tool } from './tool.ts';
 
 export interface RedoApplyOptions extends ToolOptions {
   readonly folder: string;
-  /** True for a drill: the upstream cluster is still running, and the changefeed will resume from its checkpoint. */
+  /** True for a disaster recovery drill: the upstream cluster is still running, and the changefeed will resume from its checkpoint. */
   readonly drill: boolean;
 }
 
@@ -49,8 +49,8 @@ interface RedoState {
  * The downstream cluster already has some of these rows, and no later ones. Rows overwrite whatever is there, so a rerun after a crash ends
  * in the same state. Everything is read and sorted before anything is written; the real tool sorts on disk.
  *
- * A schema change is executed after all rows up to its commit ts. A change at exactly the checkpoint may not have been executed yet, so it
- * is repeated.
+ * A schema change is executed after all rows up to its commit ts. One at exactly the checkpoint may not have been executed yet, so it is
+ * repeated.
  */
 export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> extends Tool<Options, RedoState> {
   constructor(options: Options) {
@@ -94,7 +94,7 @@ export class RedoApply<Options extends RedoApplyOptions = RedoApplyOptions> exte
   }
 
   private onMeta(body: string | null, metaFiles: readonly string[], context: CaptureContext): void {
-    // If the file is gone, a slow object store has executed the last owner's requests since the listing. Then list again.
+    // A listed meta file is gone if a slow object store has since executed the last owner's request to delete it. List the folder again.
     if (body === null) {
       this.begin(context);
       return;

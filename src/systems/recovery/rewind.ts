@@ -20,14 +20,16 @@ export interface RewindOptions extends ToolOptions {
   readonly changefeed: ChangefeedId;
   /** The changefeed's key range. */
   readonly span: Span;
-  /** The highest version in the DDL job table. It replaces a scan of that table, since transactions here read only single keys. */
+  /**
+   * The highest schema version in the DDL job table. Transactions here cannot scan, so the job of each version up to it is read by its key.
+   */
   readonly schemaVersion: number;
 }
 
 export interface RewindState {
   readonly step: 'index' | 'rows' | 'hold' | 'work';
   readonly pair: SyncpointPair;
-  /** A timestamp from after all other writers had stopped. Every later write is this tool's. */
+  /** A timestamp from after all other writers had stopped. Every later write belongs to this undo or flashback. */
   readonly startTs: Ts;
   /** The changefeed's schema changes that the cluster has executed, sorted by their upstream commit ts. */
   readonly jobs: readonly CommittedDdlJob[];
@@ -44,7 +46,8 @@ export const REWIND_START: RewindState = {
 const SAFE_POINT_TTL_US = 600 * US_PER_S;
 
 /**
- * The base class of undo and flashback. Only the last step writes anything (P is a syncpoint's primary ts, and S its secondary ts):
+ * The base class of undo and flashback, which return a downstream cluster to a syncpoint. Only the last step writes anything (P is a
+ * syncpoint's primary ts, and S its secondary ts):
  *
  *     tables of syncpoints and jobs ──▶ a pair (P, S) ──▶ PD keeps the versions of S ──▶ back to S
  */
@@ -110,7 +113,9 @@ export abstract class Rewind<Options extends RewindOptions, State extends Rewind
     );
   }
 
-  /** Chooses the syncpoint and holds GC at it, or refuses. `rows` has the rows of the DDL jobs, followed by those of the syncpoints. */
+  /**
+   * Chooses the syncpoint to return to and holds GC at it, or exits with a refusal. `rows` has the DDL jobs' rows, then the syncpoints'.
+   */
   private choose(rows: readonly (string | null)[], startTs: Ts, context: CaptureContext): void {
     const { schemaVersion, span } = this.options;
     const jobs = rows

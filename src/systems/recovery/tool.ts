@@ -30,7 +30,7 @@ export interface ToolOptions {
   readonly pd: readonly ProcessId[];
   readonly config: SystemConfig;
   readonly rules: RuleSet;
-  /** Selects the spans that the safe interval applies to. If absent, it applies to all. */
+  /** The spans whose resolved ts is lowered by TiKV-CDC's safe interval (R-SAFE-INTERVAL). Absent means all. */
   readonly safeIntervalFor?: RawKvCdcDelaySources['safeIntervalFor'] | undefined;
 }
 
@@ -39,8 +39,8 @@ export type Reply =
   /** The transaction has committed; `values` are what it read. */
   | { readonly to: 'transact'; readonly startTs: Ts; readonly values: readonly (string | null)[] }
   /**
-   * The reply to `Tool.call`. If the request's keys are in several Regions, `answer` is null, and `bounds` are those of the first key's
-   * Region.
+   * The reply to a TiKV request sent by `Tool.call`. If the request's keys are in several Regions, `answer` is null, and `bounds` are those
+   * of the first key's Region.
    */
   | { readonly to: 'call'; readonly answer: Answer | null; readonly bounds: KeyRange }
   | { readonly to: 'store'; readonly body: string | null; readonly paths: readonly string[] }
@@ -259,7 +259,10 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
     return copy;
   }
 
-  /** Returns the context of a capture that has no lease and no owner, and whose upstream and downstream are the same cluster. */
+  /**
+   * Returns a `CaptureContext`, so that this recovery tool can reuse a capture's components. It has no lease and no owner, and its upstream
+   * and downstream are the same cluster.
+   */
   protected context(ctx: ActorContext): CaptureContext {
     const { process, pd, config, rules, safeIntervalFor } = this.options;
     const [first = ''] = pd;
@@ -293,7 +296,7 @@ export abstract class Tool<Options extends ToolOptions = ToolOptions, State exte
   }
 }
 
-/** The host for `Tool.call`. It passes the store's response straight to the tool, instead of to a transaction. */
+/** The TiKV client's callbacks for `Tool.call`. They pass the store's response straight to the recovery tool, not to a transaction. */
 class CallHost extends TxnWriterHost {
   constructor(
     context: CaptureContext,

@@ -36,7 +36,7 @@ interface UndoState extends RewindState {
   readonly txns: readonly (readonly Inverse[])[];
   /** The number of inverse transactions that have begun. */
   readonly begun: number;
-  /** The time at which the current phase, reading or writing, began. Null before the first. */
+  /** The time at which the current phase (reading the changes, or writing their inverses) began. Null before reading begins. */
   readonly since: SimTime | null;
 }
 
@@ -118,8 +118,8 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
   }
 
   /**
-   * Returns an error if a schema change follows the syncpoint, since the proposal has no inverse for it. A change with the syncpoint's own
-   * commit ts counts too, because it may have been executed later.
+   * Returns an error if a schema change follows the syncpoint, since undo as proposed (tiflow#2352) cannot revert one. A schema change with
+   * the syncpoint's own commit ts counts too, because it may have been executed after the syncpoint was written.
    */
   protected ddlConflict(
     { primaryTs }: SyncpointPair,
@@ -173,7 +173,7 @@ export class Undo extends Rewind<UndoOptions, UndoState> {
     super.tick(context);
   }
 
-  /** Computes the inverses and starts to write them, once all changes from before the tool's start ts have arrived. */
+  /** Computes the inverse transactions and starts to write them, once all changes up to this undo's start ts have arrived. */
   private maybeInvert(context: CaptureContext): void {
     const { kvClient, sorter } = this;
     const { rules, mode } = this.options;
