@@ -30,7 +30,7 @@ const LOCK_WAIT_US = 50_000_000;
 interface OpenTxn {
   readonly from: ProcessId;
   readonly txn: number;
-  /** The length of the log at BEGIN. */
+  /** The number of transactions in the server's commit log at BEGIN, which identifies this transaction's snapshot. */
   readonly snapshot: number;
   /** The request with the transaction's statements, once it has arrived. */
   readonly request?: ExecuteTxn;
@@ -49,7 +49,10 @@ interface Commit extends QueuedWork {
   readonly snapshot: number;
 }
 
-/** The end of a step of a table's first queued schema change. As a timer it ends a step of work, and as a disk write it ends the commit. */
+/**
+ * Signals progress of the schema change that is running on `table`. As a timer, it ends one step of the work. As a disk write, it commits
+ * the schema change.
+ */
 interface Step extends Timer, QueuedWork {
   readonly kind: 'sql.step';
   readonly table: string;
@@ -84,7 +87,7 @@ export class SqlServerActor implements Actor {
   private tables: SqlTables;
   private open: readonly OpenTxn[] = [];
   private locks: LockQueue = [];
-  /** By row, the length of the log after its last write or delete. Only TiDB uses this, to detect write conflicts. */
+  /** By row, the length of the commit log after the row's last write or delete. Only TiDB uses this, to detect write conflicts. */
   private versions = new Map<string, number>();
   /** The unfinished schema changes, in order of arrival. Each waits for the earlier ones of its table. Row writes do not wait for them. */
   private jobs: readonly Job[] = [];
@@ -260,8 +263,8 @@ export class SqlServerActor implements Actor {
   }
 
   /**
-   * Grants the locks that are free, and executes their statements. Only then can these fail, for example on a row that the last holder
-   * inserted.
+   * Grants row locks to the transactions that no longer have to wait, and executes their statements. A statement can fail only now, for
+   * example on a row that the locks' previous holder inserted.
    */
   private grant(ctx: ActorContext): void {
     for (let next = nextToGrant(this.locks); next !== undefined; next = nextToGrant(this.locks)) {

@@ -45,7 +45,7 @@ export interface ShowDdlJobs extends Request {
   readonly tables: readonly string[];
 }
 
-/** The errors of MySQL and TiDB, by their codes. The duplicate entry has the name that TiCDC gives it instead. */
+/** The errors of MySQL and TiDB, named by their error codes. Only the duplicate-entry error has TiCDC's name instead of a code. */
 export type SqlError =
   | TargetError<'sql-server'>
   | 'ErrMySQLDuplicateEntry'
@@ -80,8 +80,8 @@ export interface ExecuteTxnResponse extends Message {
   /** The error, or null on success. */
   readonly error: SqlError | null;
   /**
-   * Set if nothing was executed because the client assumed the wrong kind of server: true for TiDB, false for MySQL. It models a sink's
-   * `select tidb_version()`.
+   * The server's actual kind: true for TiDB, false for MySQL. Set only if the client assumed the other kind, and nothing was executed. It
+   * models a sink's `select tidb_version()`.
    */
   readonly tidb?: boolean;
   /** In response to {@link ShowDdlJobs}, true if an ADD INDEX is running or queued. */

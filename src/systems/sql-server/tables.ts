@@ -13,7 +13,9 @@ export interface SqlTable {
   readonly indexes: readonly string[];
   /** The rows by primary key. */
   readonly rows: ReadonlyMap<string, SqlRow['cells']>;
-  /** The number of further rows that are not stored. They only add to the time for building an index. */
+  /**
+   * The number of rows that the table is assumed to have besides `rows`. They are not stored, and only make building an index take longer.
+   */
   readonly otherRows: number;
 }
 
