@@ -15,7 +15,7 @@ export interface Change {
   readonly weight: number;
 }
 
-/** A part of an upstream view's log, with that view's position at its end. */
+/** A part of an upstream view's change log, which a downstream view reads for one barrier. It ends at the epoch `upTo`. */
 export interface LogRead {
   readonly objects: readonly { readonly path: string; readonly changes: number }[];
   readonly upTo: Epoch;
@@ -41,7 +41,7 @@ export interface Upload {
   readonly path: string;
   /** True if the object contains the full state as well as the changes. */
   readonly whole: boolean;
-  /** The epoch that the changes build on. */
+  /** The epoch of the actor's previous checkpoint, to which the uploaded changes apply. 0 if there is none. */
   readonly prev: Epoch;
   readonly position: FeedPosition;
   readonly changes: number;

@@ -8,8 +8,8 @@ import { Bag, cellsOf, StateTable } from './state-table.ts';
 export type TableName = 'rows' | 'left' | 'right' | 'groups';
 
 /**
- * The change that one chunk makes to a group. `terms` holds the row count, then for each column the number of its non-null values and their
- * sum, which stay 0 unless the column is a SUM.
+ * The change that one chunk of rows makes to a GROUP BY group. `terms` holds the row count, then two numbers for each column: the count of
+ * its non-null values and their sum. Both stay 0 unless the column is a SUM.
  */
 interface GroupDelta {
   readonly key: Row;
@@ -40,7 +40,10 @@ export class Operators {
     if (this.plan.groupBy?.length === 0) for (const change of this.results([], [], 1)) this.rows.add(change);
   }
 
-  /** Returns how many leading changes together match at most `pairs` rows on the other side of a join. The first is always included. */
+  /**
+   * Returns how many changes from the front of `changes` a join can take without producing more than `pairs` joined rows. The first change
+   * is always included.
+   */
   countWithinJoinLimit(input: number, changes: readonly Change[], pairs: number): number {
     const column = this.plan.on?.[input];
     if (column === undefined) return changes.length;
@@ -124,7 +127,8 @@ export class Operators {
   }
 
   /**
-   * Applies a delta to a group, and returns the changes to the result. A row of `groups` is the key followed by the sum of all its deltas.
+   * Applies a delta to an aggregate's group, and returns the changes to the result. The state table `groups` has one row per group: its
+   * key, followed by the sum of all its deltas.
    */
   private updateGroup({ key, terms }: GroupDelta): Change[] {
     const groups = this.table('groups');

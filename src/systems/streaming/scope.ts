@@ -23,8 +23,8 @@ function belongTogether(earlier: StoredView, view: StoredView, scope: CommitScop
 }
 
 /**
- * True if an epoch is the same consistent cut in both views. Otherwise the reader takes whatever is committed, and the upstream view never
- * waits for the reader.
+ * True if an epoch is the same consistent cut in a view and in its downstream view `reader`. Otherwise `reader` takes whatever is
+ * committed, and `upstream` never waits for it.
  */
 export function sharesEpochs(upstream: StoredView, reader: StoredView, { params }: Version): boolean {
   if (reader.lost.includes(upstream.name)) return false;

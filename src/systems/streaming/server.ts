@@ -16,7 +16,7 @@ export abstract class StreamServer {
   constructor(readonly env: Env) {}
 
   written(_work: QueuedWork, _ctx: ActorContext): void {
-    // Only meta has a disk.
+    // Nothing to do by default: of the streaming processes, only the meta node writes to a disk.
   }
 
   worked(): void {

@@ -32,12 +32,15 @@ export function tableIn(objects: readonly StateObject[], table: TableName): Chan
 }
 
 export const REQUEST_BYTES = 200;
-/** RisingWave's defaults (risingwave: src/config/example.toml, `storage.object_store.retry`). */
+/**
+ * The timeout of one object store request, and the backoff between attempts. They are RisingWave's defaults
+ * (risingwave: src/config/example.toml, `storage.object_store.retry`).
+ */
 const ATTEMPT_US = 8 * US_PER_S;
 const BACKOFF_US = US_PER_S;
 const BACKOFF_MAX_US = 10 * US_PER_S;
 
-/** Fires when the attempt with this id is to be sent, or has timed out. */
+/** Fires when the object store request with this id is due to be sent, or has timed out. */
 export interface StorageTimer {
   readonly kind: 'stream.storage';
   readonly id: number;
@@ -49,7 +52,7 @@ interface Attempt {
   readonly sent: boolean;
 }
 
-/** The object store client of one reader or writer. It retries a get until it has a response. */
+/** The object store client of one actor, or of one SQL statement at the frontend. It retries a get until it has a response. */
 export class StorageClient {
   /** The outstanding attempts by id. Each attempt has a new id, so that a late response is dropped. */
   private readonly requests = new Map<number, Attempt>();
@@ -138,7 +141,10 @@ export class StorageClient {
     this.scheduleRequest({ ...request, id: requestId(ctx) }, ctx, failures + 1, waitUs);
   }
 
-  /** Schedules a request. The service time passes before it is sent, so that requests overlap as they do in a real object store. */
+  /**
+   * Schedules a request. The client waits out the store's service time before sending, so that requests overlap as they do in a real object
+   * store, instead of queueing there.
+   */
   private scheduleRequest(
     request: ObjectRequest,
     ctx: ActorContext,

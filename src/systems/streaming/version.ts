@@ -25,13 +25,13 @@ export interface StoredView extends ViewDefinition {
   readonly committed: Epoch;
   /** The retained checkpoints, oldest first. The first contains the full state. */
   readonly history: readonly Checkpoint[];
-  /** The epoch after which the view's log has all changes. */
+  /** The epoch up to which the view's change log was truncated. The log has all changes of later epochs. */
   readonly logFrom: Epoch;
   /** By input, the epoch up to which this view has read the upstream view. */
   readonly cursors: readonly Epoch[];
   /** The inputs whose log was truncated beyond this view's cursor. */
   readonly lost: readonly ViewName[];
-  /** The actor's recent processing time per second of input. */
+  /** The actor's processing time per simulated second, averaged over recent checkpoints. At one second or more, the view cannot keep up. */
   readonly loadUs: number;
 }
 

@@ -6,7 +6,7 @@ import type { ActorId, BarrierComplete, Collected, InjectBarrier } from '../msg.
 
 interface Failure {
   readonly actor: ActorId;
-  /** The id of the failed actor's view. */
+  /** The id of the materialized view that the failed actor maintains. */
   readonly view: number;
   readonly cause: RestartCause;
   readonly culprit: string;
@@ -46,7 +46,7 @@ export class BarrierCalls {
     this.failures = this.failures.filter(({ actor }) => actor !== id);
   }
 
-  /** Responds to each BarrierComplete whose actors have all reported, or one of whose actors has failed. */
+  /** Responds to each pending BarrierComplete call once all of its actors have collected the barrier, or one of them has failed. */
   answer(running: ReadonlyMap<ActorId, unknown>, ctx: ActorContext): void {
     this.reports = this.reports.filter(({ actor }) => running.has(actor));
     this.open = this.open.filter(({ epoch, actors }) => {

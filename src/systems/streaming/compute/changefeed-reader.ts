@@ -30,9 +30,9 @@ interface CanalEvent {
 }
 
 /**
- * Parses a message into an upsert. Returns null for a watermark, another protocol, another table, or a schema change, which RisingWave
- * cannot parse and skips. Columns are matched by name, so a new one is ignored and a missing one is NULL
- * (risingwave: src/connector/src/parser/canal/simd_json_parser.rs).
+ * Parses a Canal-JSON message into an upsert. Returns null for a watermark, or a message of another protocol or table. It also returns null
+ * for a schema change, which RisingWave cannot parse and skips. Columns are matched by name, so a new one is ignored and a missing one is
+ * NULL (risingwave: src/connector/src/parser/canal/simd_json_parser.rs).
  */
 export function upsertIn(
   { value, changes: [change] }: QueueRecord,

@@ -25,18 +25,23 @@ export class Output {
   }
 }
 
-/** An item in an actor's input queue. An epoch of a log is only an object's path until the reader has fetched it. */
+/**
+ * An item in an actor's input queue. An `object` stands for one epoch of an upstream view's log, until the actor has fetched its rows from
+ * the object store.
+ */
 export type InputItem =
   | ChannelItem
   | { readonly is: 'object'; readonly path: string; readonly changes: number };
 
-/** One input queue of an actor. It is fed by a channel, a log or a snapshot. */
+/** One input queue of an actor. It is fed by an upstream view: through a channel, from that view's change log, or from its snapshot. */
 export class Input {
   readonly items: InputItem[] = [];
   /** The sending actor, or null until something has arrived through a channel. */
   sender: { readonly process: ProcessId; readonly actor: ActorId } | null = null;
   received = 0;
-  /** True if a barrier is at the head of the queue, and alignment has registered it. */
+  /**
+   * True if barrier alignment has seen a barrier at the head of this queue. The actor passes the barrier once that holds for all inputs.
+   */
   arrived = false;
 
   get rows(): number {

@@ -20,9 +20,12 @@ const HEARTBEAT = { kind: 'stream.beat' } as const;
 /** A compute node: it runs the actors that meta has opened on it, and keeps nothing on disk. */
 export class ComputeNode extends StreamServer implements Actor {
   readonly actors = new Map<ActorId, StreamActor>();
-  /** By view id, the cost per row of each view that was slowed. The cost belongs to the view's work, so it survives a crash and a move. */
+  /**
+   * By view id, the processing time per row of each materialized view that was slowed down. The time is a property of the view, so it
+   * survives a crash and a move to another node.
+   */
   private costs = new Map<number, number>();
-  /** The state of unary barrier calls, or null if meta keeps a stream open to this node. */
+  /** The state of the unary RPCs with which meta injects and collects barriers, or null if meta uses a long-lived stream instead. */
   private readonly calls =
     this.env.spec.barrierRpc === 'unary' ? new BarrierCalls(metaProcessOf(this.env.spec.id)) : null;
   private uploadFails = false;
@@ -169,9 +172,9 @@ export class ComputeNode extends StreamServer implements Actor {
     const actors: ActorId[] = [];
     for (const { id: actor, isRunning, opening } of failed) {
       this.actors.delete(actor);
-      // With unary calls, a failure normally waits for a barrier call from meta. Two kinds are reported at once. The failure of an actor
-      // that does not run yet answers the request that opened it. After a broken channel, the receiver never collects the lost barriers, so
-      // meta may have reached its limit of barriers in flight and make no more calls.
+      // With unary barrier calls, a failure is normally reported in the response to meta's next call. Two kinds are reported at once. If
+      // the actor is not running yet, meta is still waiting for it to open. If a channel broke, its receiver never collects the lost
+      // barriers, so meta may have reached its limit of barriers in flight and make no more calls.
       if (this.calls === null || !isRunning || cause === 'channel') actors.push(actor);
       else this.calls.onFailed({ actor, view: opening.view.id, cause, culprit });
     }

@@ -31,8 +31,8 @@ export interface ChunkTimer {
 export type SendToActor = (to: ProcessId, message: ToActor) => void;
 
 /**
- * The actor that maintains one view. Meta injects each barrier into every actor, and the actor passes the barrier on once it is at the head
- * of all inputs.
+ * The actor that maintains one materialized view. Meta injects each barrier into every actor, and the actor passes the barrier on once it
+ * is at the head of all inputs.
  *
  *     changefeed, channel, log or snapshot ──▶ inputs ──▶ operators ──▶ outputs
  *                                                      └── at a checkpoint: upload ──▶ collected
@@ -104,7 +104,7 @@ export class StreamActor {
     }
   }
 
-  /** Does all work that takes no simulated time, and begins the next chunk. */
+  /** Does all work that takes no simulated time, and starts to process the next chunk of input rows. */
   run(post: SendToActor, collected: (report: Collected) => void, ctx: ActorContext): void {
     if (this.phase === 'loading') this.load(ctx);
     if (this.phase !== 'running') return;
@@ -165,7 +165,7 @@ export class StreamActor {
         offsets,
       );
     for (const [i, objects] of snapshots.entries()) {
-      // The same objects always give the same order of rows, so a row count is enough to resume.
+      // The snapshot's objects always yield their rows in the same order, so the number of rows already read is enough to resume.
       const changes = tableIn(objects, 'rows')
         .flatMap(({ row, weight }) => Array.from({ length: weight }, () => ({ row, weight: 1 })))
         .slice(offsets[i] ?? 0);
@@ -176,7 +176,8 @@ export class StreamActor {
   }
 
   /**
-   * Sets the actor's outputs. A new receiver has this view as of its last checkpoint, so its channel begins with the changes since then.
+   * Sets the actor's output channels. A new receiver has already read this view up to the view's last checkpoint, so its channel begins
+   * with the changes since then.
    */
   private connect(outlets: readonly Outlet[]): void {
     this.phase = 'running';
@@ -207,7 +208,10 @@ export class StreamActor {
     }
   }
 
-  /** Fetches the next objects of an input's log. Only `logBufferEpochs` epochs are in memory, however far behind the reader is. */
+  /**
+   * Fetches the next objects of the upstream view's log that an input reads. Only `logBufferEpochs` epochs are in memory, however far
+   * behind this actor is.
+   */
   private readLog({ items, sender }: Input, ctx: ActorContext): void {
     const { storage } = this.state;
     let epochsLeft = sender === null ? this.env.spec.logBufferEpochs : 0;
@@ -259,7 +263,7 @@ export class StreamActor {
     return this.inputs.every(({ arrived }) => arrived);
   }
 
-  /** Removes the barrier from the head of every input, and advances the cursor to it. */
+  /** Removes the barrier from the head of every input, and advances `cursor`, the actor's read position, to that barrier. */
   private moveCursor(): void {
     const position = this.inputs.map((input, i) => {
       const head = input.items.shift();
@@ -285,7 +289,7 @@ export class StreamActor {
     const { reader } = this;
     if (reader !== null && !this.held) {
       const rows = reader.chunk(wanted);
-      // A watermark without rows also advances the position.
+      // A new watermark is work to do even without rows, because it advances the table's position in the changefeed.
       if (rows > 0 || reader.position < reader.watermark) return { input: 0, place: 0, rows };
     }
     for (const [input, { items }] of this.inputs.entries()) {

@@ -85,8 +85,8 @@ export class ViewState {
   }
 
   /**
-   * The path of a table's separately saved offsets, or null. Only without R-STREAM-CURSOR does a table save them apart from its state, like
-   * a consumer with auto-commit.
+   * The path at which a table saves its Kafka offsets apart from its state, like a consumer with auto-commit. Null unless the rule
+   * R-STREAM-CURSOR is off.
    */
   private get cursorPath(): string | null {
     const { view } = this.opening;

@@ -109,7 +109,7 @@ export class FrontendActor extends StreamServer implements Actor {
 
   /**
    * Returns the views whose commits the current statement waits for. FLUSH waits only for the session's database
-   * (risingwave: src/frontend/src/handler/flush.rs), and a query with the policy `monotone` for the views that it reads.
+   * (risingwave: src/frontend/src/handler/flush.rs), and a query with the read policy `monotone` waits for the views that it reads.
    */
   awaitedViews(): ViewName[] {
     const { running, version, session } = this;

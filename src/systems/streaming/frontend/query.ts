@@ -18,7 +18,7 @@ import type { EpochChoice, Session } from './read-epoch.ts';
 export interface Query extends EpochChoice {
   readonly plan: Plan;
   readonly version: number;
-  /** By input, the paths of the objects to read. */
+  /** For each view that the query reads, the paths of the objects that hold its rows. */
   readonly paths: readonly (readonly string[])[];
 }
 

@@ -31,7 +31,7 @@ export function readEpoch(
   switch (policy) {
     case 'global-min':
     case 'created-min': {
-      // A new table has no epoch at all before its first commit.
+      // Even `global-min` skips a table that is still being created and has no epoch yet, because it has never committed.
       const counted = version.views.filter(
         (view) => !view.creating || (policy === 'global-min' && epochOf(view) > 0),
       );

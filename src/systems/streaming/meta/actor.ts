@@ -42,7 +42,7 @@ export class MetaActor extends StreamServer implements Actor {
   readonly state: MetaState;
   private readonly statements: { readonly id: number; readonly ddl: Ddl }[] = [];
   private serving = false;
-  /** The number of the current tick timer. Timers with an older number are ignored. */
+  /** The sequence number of the current timer for barrier ticks. Timers with an older number are ignored. */
   private round = 0;
   private sinceCheckpoint = 0;
   private commitFails = false;

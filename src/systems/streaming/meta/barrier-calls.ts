@@ -24,8 +24,8 @@ export function byNode(views: readonly StoredView[]): [StoredView, ...StoredView
 }
 
 /**
- * True if the job's newest barrier is not yet injected on all nodes. The next barrier must wait for that, since separate calls may overtake
- * each other.
+ * True if the view's newest barrier is not yet injected on all nodes. The next barrier must wait for that, since separate calls may
+ * overtake each other.
  */
 export function isInjecting({ pending }: Job): boolean {
   return (pending.at(-1)?.stage ?? 'collecting') !== 'collecting';

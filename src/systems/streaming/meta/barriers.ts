@@ -11,7 +11,10 @@ import type { Job, MetaState, InFlightBarrier } from './state.ts';
 
 type Due = Pick<InFlightBarrier, 'epoch' | 'checkpoint' | 'atUs'>;
 
-/** Injects the barriers that are due into every graph. A graph that had to skip ticks gets a barrier for the last one only. */
+/**
+ * Injects the due barriers into every graph (a group of views that get their barriers together). A graph that had to skip barrier ticks
+ * gets a barrier for the last tick only.
+ */
 export function injectDue(meta: MetaState, ctx: ActorContext): void {
   for (const graph of meta.graphs)
     for (let due = nextBarrier(meta, graph, ctx); due !== null; due = nextBarrier(meta, graph, ctx))
@@ -39,7 +42,10 @@ function nextBarrier(meta: MetaState, graph: readonly StoredView[], ctx: ActorCo
   return { epoch: meta.epoch, checkpoint: meta.checkpointEpoch > ticked, atUs };
 }
 
-/** Returns the next barrier of a graph that reads logs. It gets each epoch of its upstream views, once all of them have committed it. */
+/**
+ * Returns the next barrier of a graph that reads its upstream views' logs, or null. Such a graph gets a barrier for each epoch of those
+ * views, once all of them have committed that epoch.
+ */
 function nextBarrierFromLogs(upstreams: readonly StoredView[], { injected }: Job): Due | null {
   const [next] = upstreams
     .flatMap((upstream) => checkpointsAfter(upstream, injected)[0] ?? [])
@@ -106,8 +112,8 @@ function inject(meta: MetaState, graph: readonly StoredView[], due: Due, ctx: Ac
 }
 
 /**
- * Returns the part of an upstream log that `reader` reads for a barrier. A reader whose log was truncated reads nothing, but still passes
- * barriers.
+ * Returns the part of an upstream view's log that the downstream view `reader` reads for a barrier. If the log was truncated beyond its
+ * cursor, `reader` reads nothing, but still passes barriers.
  */
 function logRead(upstream: StoredView, reader: StoredView, after: Epoch, upTo: Epoch): LogRead {
   const last = upstream.history.findLast(({ epoch }) => epoch <= upTo);
@@ -120,8 +126,8 @@ function logRead(upstream: StoredView, reader: StoredView, after: Epoch, upTo: E
 }
 
 /**
- * Returns a downstream view that has reached the lag limit, if any. Empty epochs do not count: a table that is held back keeps committing
- * them, and would never resume.
+ * Returns a downstream view that lags by `maxLagEpochs` or more, if any. Empty epochs do not count: a table that is paused for a lagging
+ * view keeps committing empty epochs, so it would never resume.
  */
 export function laggingReaderOf(view: StoredView, version: Version): StoredView | undefined {
   const { maxLagEpochs } = version.params;
@@ -156,7 +162,10 @@ export function collect(meta: MetaState, { actor, epoch, upload }: Collected, ct
   return true;
 }
 
-/** Returns a view's oldest barrier, if all views that have it have collected it and have no older one. Otherwise returns null. */
+/**
+ * Returns a view's oldest barrier in flight if it is complete, or else null. It is complete once every view that received it has collected
+ * it and has no older barrier in flight.
+ */
 export function completed(meta: MetaState, view: StoredView): InFlightBarrier | null {
   const [oldest] = meta.job(view).pending;
   if (oldest?.collected !== true) return null;

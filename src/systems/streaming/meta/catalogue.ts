@@ -17,7 +17,10 @@ export function applyDdl(ddl: Ddl, version: Version, nodes: number): Changed {
   return ok({ version: { ...version, params: { ...version.params, ...ddl.params } }, says: ['sql.done'] });
 }
 
-/** Adds a view. Its snapshot is the committed state of its upstream views, and its cursors pin their logs from there on. */
+/**
+ * Adds a materialized view, which starts from a snapshot of its upstream views' committed state. Its cursors keep their logs from being
+ * truncated after that point.
+ */
 function create(spec: ViewSpec, version: Version, nodes: number): Changed {
   const defined = defineView(spec, version.views, nodes);
   if (!defined.ok) return defined;

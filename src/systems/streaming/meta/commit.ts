@@ -11,7 +11,10 @@ import { completed } from './barriers.ts';
 import { namesOf } from './state.ts';
 import type { MetaState, InFlightBarrier } from './state.ts';
 
-/** One write to meta's disk: at most one checkpoint of each graph, or one DDL statement. It also moves the views of dropped nodes. */
+/**
+ * One write to meta's disk: at most one checkpoint of each graph of views, or one DDL statement. It also reassigns the views of dropped
+ * compute nodes.
+ */
 export interface Commit {
   readonly version: Version;
   readonly shares: readonly (InFlightBarrier & { readonly name: ViewName })[];

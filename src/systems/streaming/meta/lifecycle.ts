@@ -28,7 +28,7 @@ import type { MetaState } from './state.ts';
 
 const BACKOFF_BASE_US = 20 * US_PER_MS;
 const BACKOFF_MAX_US = 5 * US_PER_S;
-/** The coverage points of the restart causes that injected faults lead to. */
+/** The coverage point to record for each cause of a restart. Only the causes that an injected fault can produce have one. */
 const RESTART_COVERAGE_POINTS: Partial<Record<RestartCause, CoveragePointId>> = {
   actor: 'stream.restart-by-actor',
   node: 'stream.restart-by-node',
@@ -165,8 +165,8 @@ export function connect(meta: MetaState, view: StoredView, ctx: ActorContext): v
 }
 
 /**
- * Merges a view into its graph. Once the view has nearly caught up, the graph's next barrier waits. The view joins when it has caught up
- * fully.
+ * Merges a view that is catching up into its graph (the views that get their barriers together). Once it has nearly caught up, the graph's
+ * next barrier is delayed. The view joins when it has caught up fully.
  */
 function merge(meta: MetaState, view: StoredView, group: readonly StoredView[], ctx: ActorContext): void {
   const job = meta.job(view);

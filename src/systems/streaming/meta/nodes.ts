@@ -56,8 +56,8 @@ function awaitExpiry({ lastHeartbeatUs, env }: MetaState, ctx: ActorContext): vo
 }
 
 /**
- * Drops a node from the cluster. Its graphs stop now, and reopen as soon as the move of its views is committed. Their back-off is reset,
- * since earlier failures say nothing about the new node.
+ * Drops a compute node from the cluster. The graphs with a view on it stop now, and restart as soon as those views' move to other nodes is
+ * committed. Their back-off is reset, since earlier failures say nothing about the new node.
  */
 export function dropNode(meta: MetaState, node: number, ctx: ActorContext): void {
   if (!meta.lastHeartbeatUs.delete(node)) return;

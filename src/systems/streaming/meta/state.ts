@@ -13,7 +13,7 @@ import type { Commit } from './commit.ts';
 export interface InFlightBarrier {
   readonly epoch: Epoch;
   readonly checkpoint: boolean;
-  /** The barrier's number, which is the same for all views that received it. */
+  /** The barrier's sequence number, which is the same for all materialized views that received it. */
   readonly barrier: number;
   /** The time at which the epoch ended. */
   readonly atUs: number;
@@ -30,7 +30,10 @@ export interface InFlightBarrier {
 export class Job {
   phase: 'closed' | 'opening' | 'opened' | 'running' = 'closed';
   actor: ActorId = 0;
-  /** True if the view is part of its graph. Otherwise it forms a graph of its own, and catches up from the log. */
+  /**
+   * True if the view has joined its graph (the views that get their barriers together). Otherwise it forms a graph of its own, and catches
+   * up from its upstream views' logs.
+   */
   joined = false;
   /** True while the graphs of the view's upstream views get no barriers, so that the view can join them. */
   merging = false;
@@ -40,7 +43,10 @@ export class Job {
   injected: Epoch = 0;
   /** By input, the epoch up to which the view will have read when it passes the last barrier that was injected. */
   cursors: readonly Epoch[] = [];
-  /** The epoch of meta's tick when the view last started or got a snapshot barrier. Its next barrier needs a later tick. */
+  /**
+   * The epoch of meta's barrier tick when the view last started, or got a barrier while reading its snapshot. Its next barrier needs a
+   * later tick.
+   */
   lastTickEpoch: Epoch = 0;
   /** The number of restarts since the view's last commit. */
   attempts = 0;
