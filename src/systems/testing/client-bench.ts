@@ -41,7 +41,7 @@ export class Bench {
     this.type({ op: 'put', key, value });
   }
 
-  /** Submits an operation as if it were typed at the console. */
+  /** Submits an operation as if a user had typed it into the simulator's command console. */
   type(spec: SingleSpec): void {
     const message: ClientDo = { kind: 'client.do', bytes: 1, spec, typed: `${spec.op} ${spec.key}` };
     this.client.receive('console', message, this.ctx);
@@ -76,7 +76,7 @@ export class Bench {
     return { store: Number(entry.to.slice('store-'.length)), request: entry.message as RawWrite | RawGet };
   }
 
-  /** Returns the call id of an operation's newest attempt. */
+  /** Returns the `call` id that the client sent in the newest TiKV request for the operation `request`, or -1 if it sent none. */
   private callOf(request: number): number {
     this.recordCalls();
     return this.newest.get(request) ?? -1;
@@ -90,7 +90,9 @@ export class Bench {
     }
   }
 
-  /** Answers health probes, and records the newest call id of each operation. Call ids increase with each attempt. */
+  /**
+   * Answers health probes, and records for each operation the `call` id of its newest TiKV request. These ids increase with each attempt.
+   */
   private recordCalls(): void {
     this.answerProbes();
     for (const { message } of this.ctx.sent) {

@@ -210,7 +210,7 @@ export class MiniCluster {
     this.world.external(() => this.adminNow(region, step));
   }
 
-  /** Sends an admin request like `admin`, from within `world.external`. */
+  /** Sends an admin request to PD. Unlike the method `admin`, it must be called from within `world.external`. */
   adminNow(region: number, step: Step | Order): void {
     const request: AdminRequest = { kind: 'pd.admin', bytes: 64, region, step };
     this.world.inject('pd-1', request);
