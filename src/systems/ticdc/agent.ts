@@ -50,7 +50,7 @@ export class Agent {
   private puller: JobPuller | null = null;
   /** The DDL barriers. They block all rows until the owner sends the first values. */
   private ddl: DdlBarriers = { global: TS_ZERO, tables: [] };
-  /** Bytes of the largest transaction that the sinks were given. */
+  /** The size in bytes of the largest transaction that was passed to any of this agent's sinks so far. */
   private largest = 0;
 
   constructor(
@@ -138,8 +138,8 @@ export class Agent {
   }
 
   /**
-   * True if more events may be accepted from the stores. Backpressure applies only while the sinks hold back rows that are ready. Rows that
-   * wait for a resolved ts must not block the stream, because the resolved ts arrives on it (tiflow#4055).
+   * True if more events may be accepted from the stores. Backpressure applies only while rows that are ready to be written wait for the
+   * sinks. Rows that wait for a resolved ts must not block the stream, because the resolved ts arrives on it (tiflow#4055).
    */
   hasRoom(context: CaptureContext): boolean {
     const quota = context.env.config.ticdc.memoryQuotaBytes;
@@ -188,8 +188,8 @@ export class Agent {
   }
 
   /**
-   * True if the message may be handled (R-EPOCH-FILTER). Messages of an older owner, or for another epoch or incarnation, are ignored. A
-   * newer owner replaces the current one.
+   * True if the owner's message may be handled (R-EPOCH-FILTER): it is not from an older owner, or for another epoch or capture
+   * incarnation. A message from a newer owner also makes the agent switch to that owner.
    */
   private accepts(from: ProcessId, message: OwnerToAgent, context: CaptureContext): boolean {
     if (!ruleOn(context.env.rules, R_EPOCH_FILTER)) {

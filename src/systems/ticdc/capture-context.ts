@@ -18,7 +18,7 @@ export interface Env {
   readonly recoveryPdMembers?: readonly ProcessId[];
   readonly config: SystemConfig;
   readonly rules: RuleSet;
-  /** The spans to which the safe interval applies. Absent means all. */
+  /** The spans whose resolved ts is lowered by TiKV-CDC's safe interval (R-SAFE-INTERVAL). Absent means all. */
   readonly safeIntervalFor?: RawKvCdcDelaySources['safeIntervalFor'] | undefined;
   /** The tables that the run began with; absent where schemas never change. */
   readonly tables?: readonly Table[] | undefined;
@@ -36,7 +36,10 @@ export interface CaptureContext {
   readonly drained?: boolean;
 }
 
-/** The size of each incarnation's id range. No incarnation uses it up, so a late response to an earlier one matches no request. */
+/**
+ * The size of the request id range of one incarnation of a capture. No incarnation uses up its range, so a late response to an earlier
+ * incarnation matches no current request.
+ */
 const IDS_PER_INCARNATION = 10_000_000;
 
 /** The size of each process's id range. Captures need distinct request ids, because some trace records name only the id. */
@@ -60,7 +63,10 @@ export class IdSource {
   }
 }
 
-/** Returns an id for a call of the TiKV client. The client appends an attempt number, so the id is kept small enough for a safe integer. */
+/**
+ * Returns an id for a request through the TiKV client. The client appends an attempt number, so the id is kept small enough for the result
+ * to be a safe integer.
+ */
 export function callId(context: CaptureContext): number {
   return context.ids.next() % IDS_PER_PROCESS;
 }

@@ -99,8 +99,9 @@ export class CaptureManager {
   }
 
   /**
-   * True while a capture whose lease has ended must keep its spans, which is for `captureRemoveTtlUs`. With R-FENCE in `leaseWait` mode it
-   * is at least one lease TTL. The capture stops writing by its own clock, so by then all its writes are answered or lost.
+   * True while a capture whose lease has ended must keep its spans. The first call starts this period, which lasts `captureRemoveTtlUs`.
+   * With the rule R-FENCE in `leaseWait` mode it lasts at least one lease TTL. The capture stops writing by its own clock, so by then all
+   * its writes are answered or lost.
    */
   private isInGracePeriod(capture: CaptureId, nowUs: number, context: CaptureContext): boolean {
     const { sessionTtlUs, captureRemoveTtlUs, fence } = context.env.config.ticdc;

@@ -234,7 +234,10 @@ export class CaptureActor implements Actor {
     return copy;
   }
 
-  /** Returns the capture after a crash. It keeps no data, but the incarnation count continues, which models a fresh random UUID. */
+  /**
+   * Returns the restarted capture. It keeps no data, but its incarnation count continues, so that it gets a new id as a real capture does
+   * from a random UUID.
+   */
   afterCrash(): CaptureActor {
     const copy = new CaptureActor(this.options);
     copy.incarnation = this.incarnation;
@@ -432,7 +435,7 @@ export class CaptureActor implements Actor {
     if (this.owner !== null && this.owner.revision !== revision) this.owner = null;
     this.owner?.onMirrorChanged(this.mirror, context);
     if (this.owner !== null || revision === 0) return;
-    // This capture won with a campaign from before it was drained, so it resigns at once.
+    // This capture won the owner election with a campaign from before it was drained, so it resigns at once.
     if (this.drained) {
       this.resign(context);
       return;

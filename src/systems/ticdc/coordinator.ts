@@ -44,7 +44,7 @@ export class Coordinator {
   private syncpoints: Syncpoints | null = null;
   private log: MetaLog | null;
   private tickedAtUs = 0;
-  /** The request id of the newest watermark, and the target's error for the last answered watermark, if any. */
+  /** The request id of the newest watermark that the owner sent to the changefeed's target, and the error in the last response, if any. */
   private watermark: { readonly request: number; readonly error: SinkError | null } = {
     request: 0,
     error: null,
@@ -93,8 +93,8 @@ export class Coordinator {
   }
 
   /**
-   * Handles the target's response to the newest watermark, and returns false for any other message. An error is a warning until a later
-   * watermark succeeds (tiflow: cdc/owner/ddl_sink.go, retrySinkAction).
+   * Handles the target's response to the newest watermark, and returns false for any other message. An error puts the changefeed in the
+   * state `warning` until a later watermark succeeds (tiflow: cdc/owner/ddl_sink.go, retrySinkAction).
    */
   takesWatermarkAnswer({
     kind,
@@ -267,7 +267,10 @@ export class Coordinator {
     replication.move(limited('ticdc.span-moves', balance([...replication.all()], ready), context), context);
   }
 
-  /** Returns the ts up to which all rows are in the redo log. With schema changes, the spans are unknown until initialization. */
+  /**
+   * Returns the ts up to which all rows are in the redo log. In a changefeed with schema changes, the spans are unknown until the
+   * coordinator is initialized, so until then this is the current resolved ts.
+   */
   private logged(context: CaptureContext): Ts {
     return this.ddl !== null && !this.initialized
       ? this.resolved
@@ -311,7 +314,7 @@ export class Coordinator {
   }
 }
 
-/** Returns as many placements as the limit `id` allows. The rest are left for a later tick. */
+/** Returns as many of the spans' placements on captures as the limit `id` allows in one tick. The rest are left for a later tick. */
 function limited(
   id: LimitId,
   placements: readonly Placement[],

@@ -41,7 +41,7 @@ interface Ensure extends Ensured {
  *         this one ──▶ nothing is lost, unless a checkpoint is older than the TTL (ErrGCTTLExceeded)
  *         another  ──▶ a checkpoint at or below it may have lost its data (ErrSnapshotLostByGC)
  *
- * Without R-GC-SAFEPOINT, no safe point is set, so no loss is detected.
+ * With the rule R-GC-SAFEPOINT off, no safe point is set, so no loss is detected.
  */
 export class GcManager {
   private updateAtUs = 0;
@@ -53,7 +53,8 @@ export class GcManager {
   private toRelease: readonly string[] = [];
 
   /**
-   * Sets the changefeed's own safe point, and returns the result so far. Repeated calls retry until PD responds, with the first `start`.
+   * Sets a service safe point for one changefeed that is to start at `start`, and returns the result so far. Later calls resend the request
+   * until PD responds, and keep the first call's `start`.
    */
   ensure(changefeed: ChangefeedId, reason: EnsureReason, start: Ts, context: CaptureContext): Ensured {
     if (!ruleOn(context.env.rules, R_GC_SAFEPOINT)) return { start, answered: true, lost: null };
@@ -87,7 +88,10 @@ export class GcManager {
     this.updateAtUs = 0;
   }
 
-  /** Updates the shared safe point when that is due. `checkpoints` are those of all changefeeds that run or can be resumed. */
+  /**
+   * Updates the service safe point that all changefeeds share, when that is due. `checkpoints` are those of all changefeeds that run or can
+   * be resumed.
+   */
   tick(checkpoints: readonly Ts[], context: CaptureContext): void {
     const nowUs = context.ctx.monotonicUs();
     if (!ruleOn(context.env.rules, R_GC_SAFEPOINT) || nowUs < this.updateAtUs) return;

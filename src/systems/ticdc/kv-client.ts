@@ -22,7 +22,10 @@ import type { Sorter } from './sorter.ts';
 import { StoreCache } from './store-cache.ts';
 
 export const R_RANGE_LOCK = 'R-RANGE-LOCK';
-/** Both the store and the capture enforce this rule (tikv#12156). */
+/**
+ * The rule that a Region's resolved ts does not count until its incremental scan has ended. Both the store and the capture enforce it
+ * (tikv#12156).
+ */
 const R_NO_RTS_BEFORE_INIT = 'R-NO-RTS-BEFORE-INIT';
 export const R_SAFE_INTERVAL = 'R-SAFE-INTERVAL';
 
@@ -44,7 +47,7 @@ interface QueuedRetry {
 }
 
 /**
- * Keeps every key of one span subscribed exactly once and its frontier up to date.
+ * Keeps every key of one span subscribed exactly once at the stores, and maintains the span's frontier (its resolved ts by key range).
  *
  *   range ──PD──> Regions ──lock──> subscribed ──INITIALIZED──> resolved ts count
  *     ^             │ wait: until an older lock is released         │ error, broken stream
@@ -330,7 +333,7 @@ export class KvClient {
       resolved: checkpoint,
     });
     context.router.set(requestId, this.table);
-    // Update the frontier now, so that a range whose ts fell back holds it from this moment on.
+    // Update the frontier now: if this range restarts from a lower ts, it must hold back the span's resolved ts from this moment on.
     this.spanFrontier.forward(wanted, checkpoint);
     const register: CdcRegister = {
       kind: 'cdc.register',
@@ -375,7 +378,7 @@ export class KvClient {
     }
   }
 
-  /** Unlocks a subscription's range at its resolved ts, and retries the tasks that were waiting for a range. */
+  /** Unlocks a subscription's range at its resolved ts, and tries again to subscribe the Regions that were waiting for a range lock. */
   private release(subscription: Subscription, context: CaptureContext): void {
     this.byRequest.delete(subscription.requestId);
     context.router.delete(subscription.requestId);

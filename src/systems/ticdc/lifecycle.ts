@@ -47,7 +47,8 @@ export class Lifecycle {
 
   /** Returns the first status of a new changefeed, or null while it waits for PD. */
   first(spec: ChangefeedSpec, context: CaptureContext): StatusWrite | null {
-    // A queued removal may have been for an earlier changefeed of this name. If it is for this one, the console sends it again.
+    // A queued removal may have been for an earlier changefeed of this name. If it is for this one, the administrator's console sends it
+    // again.
     if (this.pendingOrders.get(spec.id)?.to === 'removed') this.pendingOrders.delete(spec.id);
     const seenUs = this.firstSeenUs.get(spec.id) ?? context.ctx.monotonicUs();
     this.firstSeenUs.set(spec.id, seenUs);
@@ -79,7 +80,9 @@ export class Lifecycle {
     );
   }
 
-  /** Returns the status change that the console requested, or null. A stop starts a new epoch, which ends the changefeed's processors. */
+  /**
+   * Returns the status change that an administrator requested, or null. A stop starts a new epoch, which ends the changefeed's processors.
+   */
   ordered({ id, status }: StoredStatus, reached: Position, context: CaptureContext): StatusWrite | null {
     const order = this.pendingOrders.get(id);
     if (order === undefined) return null;
@@ -140,9 +143,9 @@ export class Lifecycle {
     const change = this.updates.get(spec.id);
     if (change === undefined) return null;
     this.updates.delete(spec.id);
-    // The console repeats a request until etcd shows the change.
+    // The administrator's console repeats an update until etcd shows it, so this one may already be applied.
     if (isNoOpChange(spec, change)) return null;
-    // A barrier beyond the checkpoint did not consider the tables that a new filter adds, so it is discarded.
+    // A DDL barrier beyond the checkpoint was computed without the tables that a new filter adds, so it is discarded.
     const isStale = change.filter !== undefined && reached.barrier !== reached.checkpoint;
     return {
       status: { ...status, ...reached, ...(isStale ? { barrier: undefined } : {}), epoch: status.epoch + 1 },

@@ -24,7 +24,7 @@ export const R_RESOLVE_STUCK_LOCKS = 'R-RESOLVE-STUCK-LOCKS';
 
 const REQUEST_BYTES = 64;
 
-/** The `Caller.index` under which this resolver asks PD for timestamps. Requests to stores have higher ones. */
+/** The `Caller.index` that identifies this resolver's timestamp requests to PD. Its requests to stores have higher indexes. */
 const TIME = 0;
 const TSO_REQUEST: ResolverRequest = {
   ...{ index: TIME, request: 0, deadlineUs: Infinity, undetermined: false, calls: [] },
@@ -127,8 +127,8 @@ export class LockResolver {
   }
 
   /**
-   * Starts lock scans of the stuck Regions once PD's time arrives. Locks far above the resolved ts do not hold it back, and are skipped
-   * (tiflow: cdc/puller/multiplexing_puller.go).
+   * Handles a timestamp from PD by scanning for locks in the Regions whose resolved ts is stuck. Locks far above the resolved ts do not
+   * hold it back, and are skipped (tiflow: cdc/puller/multiplexing_puller.go).
    */
   onTime(nowTs: Ts, subscriptions: Iterable<Subscription>, context: CaptureContext): void {
     this.askedTime = false;
@@ -284,7 +284,8 @@ class ResolverHost implements ClientHost {
     setTimer(this.context, us, 'ticdc.lock-resolver', '', 0, due);
   }
 
-  // These callbacks are unused: requests have no deadline and one key each, and only results are traced, not attempts.
+  // These callbacks of the TiKV client are unused: the resolver's requests have no deadline and one key each, and it traces only their
+  // results, not their attempts.
   onGaveUp(): void {}
   onSpansRegions(): void {}
   onNoTs(): void {}

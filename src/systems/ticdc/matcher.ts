@@ -59,7 +59,8 @@ export class Matcher {
   }
 
   /**
-   * Matches the early events once the scan has ended, and returns the committed rows. An event without a prewrite was covered by the scan.
+   * Matches the commits and rollbacks that arrived before their prewrites, once the incremental scan has ended. Returns the committed rows.
+   * An event that still has no prewrite was already covered by the scan.
    */
   takeEarly(): CdcRow[] {
     const earlyRows = this.earlyRows;

@@ -83,7 +83,7 @@ export interface SetChangefeed extends Message {
   readonly kind: 'ticdc.set-changefeed';
   readonly changefeed: ChangefeedId;
   readonly to: 'stopped' | 'normal' | 'removed';
-  /** With `normal`, the ts from which to resume instead of the checkpoint (--overwrite-checkpoint-ts). */
+  /** When resuming (`to` is `normal`), the ts to resume from instead of the checkpoint (--overwrite-checkpoint-ts). */
   readonly checkpoint?: 'now' | Ts;
 }
 

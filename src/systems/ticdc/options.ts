@@ -10,13 +10,13 @@ export interface CaptureOptions {
   readonly zone: ZoneId;
   readonly config: SystemConfig;
   readonly rules: RuleSet;
-  /** The spans to which the safe interval applies. Absent means all. */
+  /** The spans whose resolved ts is lowered by TiKV-CDC's safe interval (R-SAFE-INTERVAL). Absent means all. */
   readonly safeIntervalFor?: RawKvCdcDelaySources['safeIntervalFor'] | undefined;
   readonly etcd: ProcessId;
   /** All etcd members, if there are several, in the order in which they are tried. */
   readonly etcdMembers?: readonly ProcessId[];
   readonly upstreamPd: ProcessId;
-  /** All members of the upstream PD, where there are more than `upstreamPd`. */
+  /** All members of the upstream PD, if there are several. */
   readonly upstreamPdMembers?: readonly ProcessId[];
   /** The PD of the downstream cluster. */
   readonly recoveryPd: ProcessId;
@@ -24,7 +24,7 @@ export interface CaptureOptions {
   readonly recoveryPdMembers?: readonly ProcessId[];
   /** The configured changefeeds. Captures create those with `atUs` 0 themselves, and the others on `ticdc.create-changefeed`. */
   readonly changefeeds: readonly ConfiguredChangefeed[];
-  /** The tables that the run began with; absent: there is no job table, and no schema changes. */
+  /** The tables that the run began with. Absent in a scenario without a DDL job table or schema changes. */
   readonly tables?: readonly Table[];
 }
 
@@ -45,8 +45,8 @@ export interface ConfiguredChangefeed extends DisasterRecoverySpec {
 }
 
 export interface CaptureStatus {
-  /** The capture's row for the frame, without its health, which the process itself cannot know. */
+  /** The capture's status as the page shows it, without its health, which the process itself cannot know. */
   readonly capture: Omit<CaptureRow, 'health'>;
-  /** The changefeeds' rows, or null unless this capture is the owner. */
+  /** The changefeeds' status as the page shows it, or null unless this capture is the owner. */
   readonly changefeeds: readonly ChangefeedRow[] | null;
 }

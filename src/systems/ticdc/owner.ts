@@ -33,7 +33,7 @@ export class Owner {
   private coordinators = new Map<ChangefeedId, Coordinator>();
   /** The changefeeds that this owner has seen in etcd. */
   private knownChangefeeds = new Map<ChangefeedId, ChangefeedSpec>();
-  /** The last DDL manager of each changefeed that has stopped running. Only a restart without R-DDL-FORGET uses it. */
+  /** The last DDL manager of each changefeed that has stopped running. A restart uses it only if the rule R-DDL-FORGET is off. */
   private retired = new Map<ChangefeedId, DdlManager>();
   private cleanups: readonly LogCleanup[] = [];
   private knownCaptures: readonly CaptureId[] = [];
@@ -310,7 +310,8 @@ export class Owner {
   }
 
   /**
-   * Returns the changefeed's newest position. A coordinator that started during a save can be behind the stored status, which then counts.
+   * Returns the changefeed's newest progress: its coordinator's, or the one in etcd if that is ahead. A coordinator that started during a
+   * save can be behind etcd.
    */
   private reached({ id, status }: StoredStatus): Position {
     const coordinator = this.coordinators.get(id);

@@ -12,7 +12,7 @@ export interface LockedRange extends KeyRange {
 export type LockResult =
   /** The range is now locked. Changes to all its keys have been received up to `checkpoint`. */
   | { readonly type: 'success'; readonly checkpoint: Ts }
-  /** A Region of the same or a newer version holds part of the range. `uncovered` must be divided into Regions again. */
+  /** A Region of the same or a newer version holds part of the range. PD must be asked again for the Regions of `uncovered`, the rest. */
   | { readonly type: 'stale'; readonly uncovered: readonly KeyRange[] }
   /** Subscriptions of older Region versions hold parts of the range. Try again when one is released. */
   | { readonly type: 'wait' };

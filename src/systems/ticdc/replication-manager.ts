@@ -28,13 +28,13 @@ export interface Dispatch extends Order {
  * It sends nothing itself: the coordinator collects its requests and failures.
  */
 export class ReplicationManager {
-  /** The tables that `spans` was made for. */
+  /** The tables from which the current spans were derived. */
   private tables: readonly Table[] = [];
   private sets = new Map<string, ReplicationSet>();
   private heldBy = new Map<string, readonly ResolvedTsHoldReason[]>();
   /** By span, the error for which its sink is being rebuilt. */
   private warnings = new Map<string, ChangefeedStateReason>();
-  /** The resolved ts that each span reported last; kept only without R-REDO-MONOTONE. */
+  /** The resolved ts that each span reported last. It is kept only if the rule R-REDO-MONOTONE is off. */
   private reported = new Map<string, Ts>();
   private dispatches: Dispatch[] = [];
   private failure: ChangefeedStateReason | null = null;
@@ -193,7 +193,7 @@ export class ReplicationManager {
   /** Returns the ts up to which every span's rows are in the redo log. */
   logged(ddl: DdlManager | null, { env }: CaptureContext): Ts {
     const all = ruleOn(env.rules, 'R-REDO-ALL-SPANS');
-    // The rows of a table that has no span yet are in no log (R-REDO-DDL).
+    // The rows of a table that has no span yet are not being logged, so stop at the DDL job that creates the table (R-REDO-DDL).
     let logged = (ruleOn(env.rules, 'R-REDO-DDL') ? ddl?.coveredTs : ddl?.resolvedTs) ?? TS_MAX;
     for (const [span, set] of this.sets)
       if (all || set.state === 'Replicating') logged = minTs(logged, this.reported.get(span) ?? set.resolved);
@@ -247,10 +247,11 @@ export class ReplicationManager {
       this.carryOut(this.newSet(span, context), context, () => [{ to, action: 'remove', secondary: false }]);
   }
 
-  /** Changes a set, and queues the resulting requests for captures. */
+  /** Changes a replication set by calling `act`, and queues the resulting requests to add or remove the span on captures. */
   private carryOut(set: ReplicationSet, context: CaptureContext, act: () => readonly Order[]): void {
     for (const order of this.change(set, context, act)) {
-      // Without R-REDISPATCH-FROM-CKPT the span starts at its resolved ts, which loses rows that a dead capture received but did not write.
+      // With the rule R-REDISPATCH-FROM-CKPT off, the span starts at its resolved ts, which loses rows that a dead capture received but did
+      // not write.
       const checkpoint = ruleOn(context.env.rules, R_REDISPATCH_FROM_CKPT) ? set.checkpoint : set.resolved;
       this.dispatches.push({ ...order, span: set.span, checkpoint });
     }

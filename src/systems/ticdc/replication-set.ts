@@ -42,7 +42,7 @@ export class ReplicationSet {
     readonly span: Span,
     private checkpointTs: Ts,
     private resolvedTs: Ts,
-    /** True if a secondary is not promoted while another capture may still be stopping (R-WAIT-UNDETERMINED). */
+    /** True if promoting the secondary capture must wait while another capture may still be stopping the span (R-WAIT-UNDETERMINED). */
     private readonly waitUndetermined: boolean,
   ) {}
 

@@ -16,7 +16,7 @@ interface Errors {
   /** The changefeed's checkpoint at the newest error. */
   readonly checkpoint: Ts;
   readonly restarts: number;
-  /** The epoch that the newest restart ended. */
+  /** The changefeed's epoch in which the newest error occurred. The restart ended that epoch. */
   readonly epoch: number;
   /** The end of the backoff, after which the changefeed may run again. */
   readonly untilUs: number;
@@ -35,9 +35,9 @@ export interface Transition {
 }
 
 /**
- * Changes a changefeed's state in response to errors (tiflow: cdc/owner/feed_state_manager.go). A new owner starts counting again. A
- * changefeed fails if it still restarts `changefeedErrorStuckUs` (30 minutes in TiCDC) after the first error, or still has a warning that
- * long after its checkpoint last advanced.
+ * Changes a changefeed's state in response to errors (tiflow: cdc/owner/feed_state_manager.go). A new owner forgets earlier errors. A
+ * changefeed fails if it is still restarting `changefeedErrorStuckUs` (30 minutes in TiCDC) after the first error, or still has a warning
+ * that long after its checkpoint last advanced.
  *
  *     normal ──a sink is rebuilt──▶ warning ──the checkpoint moves──▶ normal
  *        │                           │   ▲
@@ -67,7 +67,7 @@ export class Retries {
     )
       return { status: { ...position, state: 'failed', epoch: epoch + 1, resumable: true }, reason: failure };
     if (failure !== null) {
-      // Until etcd has the new state, each tick finds the same failure again.
+      // Until etcd has the state `pending`, each tick finds the same failure again, so record only one restart per epoch.
       if (this.errors.get(id)?.epoch !== epoch) this.restart(id, coordinator, context);
       return { status: { ...position, state: 'pending', epoch: epoch + 1 }, reason: failure };
     }

@@ -111,7 +111,7 @@ export class Session {
     return this.leaseNow !== 0 && nowUs >= this.validUntilUs;
   }
 
-  /** Continues as if the session were still valid. Used only without R-SUICIDE. */
+  /** Continues as if a lost session were still valid. Used only if the rule R-SUICIDE is off. */
   ignoreLoss(): void {
     this.phase = 'ignored';
   }

@@ -20,7 +20,9 @@ export class Sorter {
   private arrivals = 0;
   private bufferedBytes = 0;
   private gate = TS_ZERO;
-  /** Rows that were released while still above the gate, which happens only without R-SORT-GATE. The page marks them. */
+  /**
+   * Rows that were released before the resolved ts reached them, which happens only if the rule R-SORT-GATE is off. The page marks them.
+   */
   early: readonly CdcRow[] = SHARED_EMPTY_LIST;
 
   get depth(): number {
@@ -47,9 +49,10 @@ export class Sorter {
   push(row: CdcRow, rules: RuleSet): void {
     const arrival = ++this.arrivals;
     this.bufferedBytes += rowBytes(row);
-    // Without R-SORT, rows keep their arrival order, as when TiKV-CDC had no sorter (migration#147).
+    // With the rule R-SORT off, rows keep their arrival order, as when TiKV-CDC had no sorter (migration#147).
     const key = ruleOn(rules, R_SORT) ? row.ts : arrival;
-    // Without R-STABLE-TIE, ties are reversed, which models a heap that returns equal keys in any order (migration#194).
+    // With the rule R-STABLE-TIE off, rows with the same ts are reversed, which models a heap that returns equal keys in any order
+    // (migration#194).
     const tie = ruleOn(rules, R_STABLE_TIE) ? arrival : -arrival;
     this.heap.push(key, tie, row);
   }
@@ -64,7 +67,7 @@ export class Sorter {
   peek(rules: RuleSet): CdcRow | null {
     const row = this.heap.peek();
     if (row === null) return null;
-    // Without R-SORT-GATE, every buffered row is released, even if older rows may still arrive (migration#154).
+    // With the rule R-SORT-GATE off, every buffered row is released, even if older rows may still arrive (migration#154).
     return row.ts > this.gate && ruleOn(rules, R_SORT_GATE) ? null : row;
   }
 

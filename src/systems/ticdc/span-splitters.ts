@@ -24,8 +24,8 @@ export function boundsByRegions(regions: readonly WrittenRegion[], captures: num
 }
 
 /**
- * Returns split keys that give each span about the same write load. Each Region counts as one extra written key, so that idle Regions are
- * also divided evenly (tiflow: keyspan/splitter_write.go).
+ * Returns split keys that give each span about the same write load. One is added to each Region's count of written keys, so that idle
+ * Regions are also divided evenly (tiflow: keyspan/splitter_write.go).
  */
 export function boundsByWrites(regions: readonly WrittenRegion[], captures: number): readonly string[] {
   const weightOf = ({ writtenKeys }: WrittenRegion): number => writtenKeys + 1;

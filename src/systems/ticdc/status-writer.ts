@@ -36,7 +36,10 @@ export class StatusWriter {
     return this.saving.has(changefeed);
   }
 
-  /** True if the mirror has not yet seen this owner's last write. No decision may be based on the mirror until it has. */
+  /**
+   * True if the capture's copy of etcd (`mirror`) lacks this owner's last write. No decision may be based on the copy until it has caught
+   * up.
+   */
   isAheadOf(mirror: Mirror): boolean {
     return mirror.revision < this.writtenRevision;
   }

@@ -7,7 +7,7 @@ import type { ChangefeedStatus } from './keys.ts';
 import { BEGINNING } from './lifecycle.ts';
 import type { Table } from './table.ts';
 
-/** Builds the capture's row for the frame from its tables. `rowsPerTick` has the number of rows received in each recent tick. */
+/** Builds the capture's status for the page from its tables. `rowsPerTick` has the number of rows received in each recent tick. */
 export function captureRow(
   identity: Pick<CaptureRow, 'process' | 'az' | 'capture' | 'owner' | 'drained'>,
   tables: readonly Table[],
@@ -43,7 +43,7 @@ function spanRow(table: Table): CaptureSpanRow {
   };
 }
 
-/** Returns the lowest sorter gate of the tables, or {@link TS_ZERO} if there are no tables. */
+/** Returns the ts up to which the sorters of all the tables may release rows, or {@link TS_ZERO} if there are no tables. */
 function smallestGate(tables: readonly Table[]): Ts {
   let min: Ts | null = null;
   for (const { gateTs } of tables) if (min === null || gateTs < min) min = gateTs;
@@ -51,7 +51,8 @@ function smallestGate(tables: readonly Table[]): Ts {
 }
 
 /**
- * Builds a changefeed's row from the owner's state. `status` is absent until the changefeed is created, and `coordinator` unless it runs.
+ * Builds a changefeed's status for the page from the owner's state. `status` is absent until the changefeed is created. `coordinator` is
+ * absent while it is not running.
  */
 export function changefeedRow(
   id: ChangefeedId,

@@ -14,8 +14,8 @@ export class StoreCache {
   }
 
   /**
-   * Returns the process that a subscription to `store` is sent to, or null if the store is unknown. Without R-STORE-ID, it is the first
-   * store that was seen at the same address (tiflow#12162).
+   * Returns the process that a subscription to `store` is sent to, or null if the store is unknown. With the rule R-STORE-ID off, it is the
+   * first store that was seen at the same address (tiflow#12162).
    */
   open(store: StoreId, rules: RuleSet): ProcessId | null {
     const storeAddress = this.stores.get(store);

@@ -47,13 +47,16 @@ export function readIndexRow(value: string | null): readonly number[] {
  *     barrier = the next multiple of the interval ──in heartbeats──▶ tables let nothing later pass
  *     stored checkpoint = barrier ──▶ one transaction downstream: (barrier, its own start ts) ──▶ the next barrier
  *
- * A new owner may try to write a syncpoint again after later rows have gone downstream, so the existing row is kept (R-SYNCPOINT-KEEP).
- * With the alignment `resolved` the barrier follows the stored resolved ts, and stops at its current value when a syncpoint is due.
+ * A new owner may try to write a syncpoint again after later rows have gone downstream, so the existing row is kept (R-SYNCPOINT-KEEP). If
+ * `syncpointAlign` is `resolved`, the barrier instead follows the resolved ts stored in etcd, and stops at its current value when a
+ * syncpoint is due.
  */
 export class Syncpoints implements TxnWriter {
   batch = new Batch(0);
   private writing = false;
-  /** With the alignment `resolved`, the time at which the barrier stops advancing (monotonic µs). Null once it has stopped. */
+  /**
+   * If `syncpointAlign` is `resolved`, the time at which the barrier stops at the next syncpoint (monotonic µs). Null once it has stopped.
+   */
   private dueUs: number | null = null;
 
   private constructor(
@@ -132,7 +135,8 @@ export class Syncpoints implements TxnWriter {
     const { id, syncpointRetentionUs = Infinity } = this.spec;
     const ms = physicalMs(this.next);
     const knownPoints = readIndexRow(index);
-    // Any later syncpoint also blocks the write, because a deposed owner may retry one that the retention has already deleted.
+    // Skip the write if this syncpoint or a later one exists. A deposed owner may retry an old syncpoint that has since expired and been
+    // deleted.
     if (knownPoints.some((other) => other >= ms) && ruleOn(this.rules, 'R-SYNCPOINT-KEEP')) return [];
     const keptPoints = [...new Set([...knownPoints, ms])]
       .filter((other) => (ms - other) * US_PER_MS <= syncpointRetentionUs)

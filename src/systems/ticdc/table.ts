@@ -391,7 +391,7 @@ function subscriptionOptionsOf({ sink, bdrMode }: PipelineSpec): SubscriptionOpt
 /** The default of tidb_source_id. Stores only check whether a write has a source id, so both clusters may use the same one. */
 const SOURCE_ID = 1;
 
-/** Returns the source id for writes in BDR mode. Without R-BDR-SOURCE, a restarted capture loses it (tiflow#10925). */
+/** Returns the source id for writes in BDR mode. With the rule R-BDR-SOURCE off, a restarted capture loses it (tiflow#10925). */
 function sourceOf({ bdrMode }: PipelineSpec, { env }: CaptureContext): number | undefined {
   return bdrMode === true && (env.incarnation === 1 || ruleOn(env.rules, 'R-BDR-SOURCE'))
     ? SOURCE_ID

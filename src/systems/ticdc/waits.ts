@@ -27,7 +27,7 @@ export interface SpanWaits {
   readonly state: TableState;
   readonly checkpoint: Ts;
   readonly resolved: Ts;
-  /** The barrier that keeps resolved rows from the sink. */
+  /** The kind of barrier that keeps rows below the resolved ts from being passed to the sink, or null. */
   readonly barrier: 'ddl' | 'syncpoint' | 'redo' | null;
   readonly hasRows: boolean;
   readonly sink: readonly AwaitedReply[];

@@ -26,7 +26,7 @@ import { DdlSink } from './ddl-sink.ts';
 import type { JobPuller } from './job-puller.ts';
 import { firstRefused } from './renames.ts';
 
-/** The stale DDL state that a restarted changefeed wrongly keeps without R-DDL-FORGET. */
+/** The stale DDL state that a restarted changefeed wrongly keeps if the rule R-DDL-FORGET is off. */
 export interface StaleDdlState {
   readonly tables: readonly Table[];
   readonly job: CommittedDdlJob;
@@ -37,9 +37,9 @@ export interface StaleDdlState {
  *
  *     pulled: a barrier at D ──stored checkpoint = D──▶ sent ──answered──▶ stored barrier > D ──▶ the tables change, rows go on
  *
- * Each step waits for etcd, so that the next owner can tell from the checkpoint and the barrier what is left to do. With a redo log, a job
- * counts as known only once it is in a log file. It is sent only once the log's checkpoint has reached it, because a recovery could not
- * write older rows into the changed table.
+ * Each step waits for etcd, so that the next owner can tell from the checkpoint and the barrier what is left to do. With a redo log, a DDL
+ * job counts as known only once it is in a log file. It is sent only once the log's checkpoint has reached it, because a recovery from the
+ * log could not write older rows into the changed table.
  */
 export class DdlManager {
   private catalogue: Catalogue | null = null;
@@ -51,7 +51,7 @@ export class DdlManager {
   private knownTs: Ts;
   /** All jobs up to this ts have been taken from the puller, so they are pending or finished. */
   private takenTs: Ts;
-  /** True if no barrier was stored and no jobs have been pulled yet. */
+  /** True while the DDL barrier is unknown: etcd had none stored, and no DDL jobs have been pulled yet. */
   private unknown: boolean;
   private pending: readonly CommittedDdlJob[] = [];
   private sending: DdlSink | null = null;
@@ -113,7 +113,9 @@ export class DdlManager {
     return minTs(this.knownTs, this.pending[this.sending?.done === true ? 1 : 0]?.ts ?? TS_MAX);
   }
 
-  /** The upper limit of the checkpoint. Even an executed job holds it back, until the job's tables have spans. */
+  /**
+   * The upper limit of the changefeed's checkpoint. Even an executed DDL job holds the checkpoint back, until the job's tables have spans.
+   */
   get checkpointMax(): Ts {
     return minTs(this.knownTs, this.pending[0]?.ts ?? TS_MAX);
   }
@@ -129,7 +131,7 @@ export class DdlManager {
   }
 
   /**
-   * Takes new jobs, and advances the first pending one. `jobs` is the puller of this capture's processor, or null until that runs.
+   * Takes newly pulled DDL jobs, and advances the first pending one. `jobs` is null until this capture's processor runs the changefeed.
    * `redoCheckpoint` is the checkpoint in the redo log's newest meta file.
    */
   tick(stored: Position, jobs: JobPuller | null, context: CaptureContext, redoCheckpoint = TS_MAX): void {

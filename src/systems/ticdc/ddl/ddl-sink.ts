@@ -63,8 +63,8 @@ export class DdlSink {
   }
 
   /**
-   * The error that puts the changefeed in the state `warning`. Null without such an error, or while the database is busy with a table
-   * rewrite that the new attempt waits for.
+   * The error that puts the changefeed in the state `warning`, or null. It is also null while the retry only waits for the database to
+   * finish rewriting a table.
    */
   get reason(): ChangefeedStateReason | null {
     if (this.statement?.isBusy === true) return null;
@@ -221,7 +221,9 @@ export class DdlSink {
     this.ask(target.server, message, context);
   }
 
-  /** Fails, finishes or traces the job, according to the state of the SQL statement or the row copy. */
+  /**
+   * Checks on the SQL statement or the TiKV write that carries the DDL job downstream, and fails, finishes or traces the job accordingly.
+   */
   private follow(context: CaptureContext): void {
     const { statement } = this;
     const failure = (statement ?? this.copier)?.failure ?? null;

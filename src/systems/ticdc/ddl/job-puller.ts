@@ -24,7 +24,7 @@ export class JobPuller {
     private readonly changefeed: ChangefeedId,
     private knownCatalogue: Catalogue,
   ) {
-    // Jobs use a separate stream, so that rows blocked by a slow sink cannot delay the job that would release them.
+    // DDL jobs use a separate event stream. Otherwise rows that wait for a job could fill the stream, and block that very job.
     this.kv = new KvClient(key, ddlSubscriptionIdOf(changefeed), spanOfTable(DDL_JOB_TABLE_ID), 1 as Ts, {
       ownStream: true,
     });
@@ -57,8 +57,8 @@ export class JobPuller {
     for (let row = this.sorter.next(rules); row !== null; row = this.sorter.next(rules)) {
       if (row.value === null) continue;
       const job = decodeJob(row.value);
-      // Without R-DDL-BY-TS, a lower schema version is skipped as a duplicate, although jobs of different tables commit in any order
-      // (tiflow#11714).
+      // With the rule R-DDL-BY-TS off, a job with a lower schema version than a known job is wrongly skipped as a duplicate. Jobs of
+      // different tables can commit in any order (tiflow#11714).
       if (
         !ruleOn(rules, 'R-DDL-BY-TS') &&
         this.knownCatalogue.jobs.some(({ version }) => version > job.version)

@@ -14,9 +14,10 @@ import type { CdcRow } from '../../tikv/msg.ts';
 export type MountedRow = CdcRow & { readonly table?: Table };
 
 /**
- * Attaches to a row the schema as of its commit ts − 1 (tiflow: cdc/entry/mounter.go), so a row with the same commit ts as a job precedes
- * it. Returns null for a row committed after its table was dropped or truncated, which no upstream reader sees either. Also returns null if
- * the filter excludes the table's name at that time, because a span briefly outlives a rename.
+ * Attaches to a row the schema as of its commit ts − 1 (tiflow: cdc/entry/mounter.go), so a row with the same commit ts as a DDL job gets
+ * the schema from before that job. Returns null for a row committed after its table was dropped or truncated, which no upstream reader sees
+ * either. Also returns null if the filter excludes the table's name at that time, because a span keeps running briefly after its table is
+ * renamed out of the filter.
  */
 export function mount(
   row: CdcRow,

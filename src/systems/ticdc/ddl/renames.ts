@@ -7,9 +7,10 @@ import type { Ts } from '../../../model/ts.ts';
 import type { ChangefeedStateReason } from '../../../model/words/servers.ts';
 
 /**
- * Returns the first RENAME that a changefeed cannot replicate, or null (tiflow: cdc/puller/ddl_puller.go). There are two cases. The target
- * has neither the definition nor the rows of a table that is renamed into the filter. And the schema snapshot drops all tables of a
- * statement before it creates them under their new names, so it does not find one that is renamed twice (tiflow#12286).
+ * Returns the first RENAME that a changefeed cannot replicate, or null (tiflow: cdc/puller/ddl_puller.go). In one case, a table gets a name
+ * that the filter accepts, but the target has neither its definition nor its rows. In the other, one statement renames a table twice.
+ * TiCDC's schema snapshot drops all of the statement's tables before it creates them under their new names, so it does not find that table
+ * (tiflow#12286).
  */
 export function firstRefused(
   jobs: readonly CommittedDdlJob[],

@@ -56,7 +56,7 @@ export class SqlDdl {
     this.send(showJobs, true, context);
   }
 
-  /** True if the database is working on a table rewrite, either this change or an earlier index, which can take any amount of time. */
+  /** True if the database is rewriting the table, for this schema change or for an earlier ADD INDEX. That can take any amount of time. */
   get isBusy(): boolean {
     if (this.stage === 'postponed') return true;
     return (

@@ -6,7 +6,10 @@ import { requestNumber } from '../capture-context.ts';
 import type { CaptureContext } from '../capture-context.ts';
 import { REQUEST_BYTES, storeRequest } from './store.ts';
 
-/** The delay before the folder is listed again. A file that was in flight at the removal can arrive after the first listing. */
+/**
+ * The delay before the redo log's folder is listed again. A file that was being written when the changefeed was removed can arrive after
+ * the first listing.
+ */
 const LIST_AGAIN_US = 1_000_000;
 
 /**

@@ -15,7 +15,7 @@ import type { MountedRow } from '../ddl/mounter.ts';
 import { rowBytes } from '../row-bytes.ts';
 import { REQUEST_BYTES, storeRequest } from './store.ts';
 
-/** The number of tries for each log file without R-REDO-PATIENCE. */
+/** The number of tries for each log file if the rule R-REDO-PATIENCE is off. */
 const FEW_TRIES = 3;
 
 /** The rows of one log file. */

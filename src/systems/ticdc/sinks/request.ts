@@ -44,7 +44,7 @@ interface PendingRequest {
   readonly steps: Steps;
   /** The index of the step that was sent last. */
   readonly step: number;
-  /** The id of this try; null once its answer can no longer arrive. */
+  /** The request id of the current attempt, or null once its response can no longer arrive. */
   readonly id: number | null;
   readonly tries: number;
   readonly triesMax: number;
@@ -132,7 +132,10 @@ export class ServerRequest {
     ctx.send(this.server, message);
   }
 
-  /** True if the message reports the success of a step other than the last. The next step is then sent, unless this try has ended. */
+  /**
+   * Handles the success of a step other than the last by sending the next step, unless the attempt has ended. Returns false for any other
+   * message.
+   */
   proceeds(from: ProcessId, message: Reply, { ctx }: CaptureContext): boolean {
     const { current } = this;
     if (from !== this.server || current === null || message.id !== current.id) return false;
@@ -145,7 +148,10 @@ export class ServerRequest {
     return true;
   }
 
-  /** True if the message ends the request: a success, or a database error that is not retried. `tick` handles all other errors. */
+  /**
+   * Handles a response, and returns true if it ends the request: a success, or a database error that is not retried. Any other error is
+   * recorded for `tick` to handle.
+   */
   takes(from: ProcessId, message: Reply): boolean {
     const { current } = this;
     if (from !== this.server || current === null || message.id !== current.id) return false;

@@ -85,7 +85,10 @@ export class QueueSink extends ServerSink {
     this.requeue();
   }
 
-  /** A real sink checks the topic's settings when it is rebuilt. Here, the first write after a rebuild models that check. */
+  /**
+   * Rebuilds the sink. A second NOT_ENOUGH_REPLICAS in a row is fatal, which models a real sink's check of the topic's settings when it is
+   * rebuilt.
+   */
   protected override rebuild(error: SinkError, context: CaptureContext): void {
     if (error[1] === 'NOT_ENOUGH_REPLICAS' && this.warning?.[1] === error[1])
       this.failure = ['sink.error', INVALID_KAFKA_CONFIG];

@@ -11,7 +11,7 @@ export interface RowTxn {
 
 interface Holder {
   readonly lane: number;
-  /** The number of unfinished transactions on this lane that write the key. */
+  /** The number of unfinished transactions on the database connection `lane` that write the key. */
   readonly txns: number;
 }
 
@@ -38,7 +38,10 @@ export class Dispatch {
     this.waiting = [...this.waiting, ...txns];
   }
 
-  /** Removes and returns those of the first `lookAhead` transactions that can run now, in order, each with its lane. */
+  /**
+   * Removes and returns the transactions that can run now, among the first `lookAhead` that wait. They are in order, each with the
+   * connection (lane) to run on.
+   */
   take(lookAhead: number): readonly { readonly txn: RowTxn; readonly lane: number }[] {
     const assignments: { readonly txn: RowTxn; readonly lane: number }[] = [];
     if (this.waiting.length === 0) return assignments;

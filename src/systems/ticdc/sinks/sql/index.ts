@@ -117,7 +117,7 @@ export class SqlSink implements SpanSink {
   checkpoint(context: CaptureContext): Ts {
     if (!ruleOn(context.env.rules, R_CKPT_AFTER_FLUSH)) return this.markedTs;
     let min = before(this.markedTs, this.dispatch.queued.slice(0, 1));
-    // A transaction that conflicted with two lanes can be queued behind later ones, so every queued transaction must be checked.
+    // A transaction that conflicted with those of two connections can be queued behind later ones, so each whole queue must be checked.
     for (const { inFlightTxns, queue } of this.lanes) min = before(before(min, inFlightTxns), queue);
     return min;
   }
@@ -144,7 +144,7 @@ export class SqlSink implements SpanSink {
   }
 
   mark(ts: Ts, context: CaptureContext): void {
-    // A duplicate row can lower the sorter's mark, but the sink's must not decrease.
+    // A duplicate row can make the sorter report a lower `ts` than before, but `markedTs` must not decrease.
     this.markedTs = maxTs(this.markedTs, ts);
     this.dispatch.add(this.open);
     this.open = [];

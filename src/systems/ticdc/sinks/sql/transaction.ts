@@ -26,8 +26,8 @@ export function transactionSteps(
 }
 
 /**
- * Sends ROLLBACK if a writer gives up while its statements are unanswered, to release their locks in MySQL. Before the statements, the
- * transaction holds no locks. Once COMMIT is sent, it can no longer be rolled back.
+ * Sends ROLLBACK if a client gives up on a transaction whose statements are unanswered, to release their locks in MySQL. At other times it
+ * does nothing: before the statements there are no locks, and once COMMIT is sent it is too late.
  */
 export function rollBack({ server, unansweredStep }: ServerRequest, ctx: ActorContext): void {
   if (unansweredStep?.kind !== 'sql.execute') return;

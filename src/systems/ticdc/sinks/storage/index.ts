@@ -93,7 +93,10 @@ export class StorageSink extends ServerSink {
     this.next(context);
   }
 
-  /** Also forgets the file numbers and looks them up again, because the last put may or may not have arrived. */
+  /**
+   * Rebuilds the sink after an error. It forgets the data files' numbers and looks them up again, because the last put may or may not have
+   * arrived.
+   */
   protected override rebuild(error: SinkError, context: CaptureContext): void {
     super.rebuild(error, context);
     this.numbers = new Map();

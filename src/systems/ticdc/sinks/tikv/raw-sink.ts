@@ -126,7 +126,7 @@ export class RawSink implements SpanSink {
     return must(this.batches[index], 'batch');
   }
 
-  /** Sends `rows` in one call of the TiKV client, which is split if they turn out to be in several Regions. */
+  /** Sends `rows` in one TiKV request, which is split if they turn out to be in several Regions. */
   write(batch: Batch, rows: readonly CdcRow[], host: RawHost, ctx: ActorContext): void {
     const parts = (batch.work ?? []) as RowsByRequest;
     batch.work = [...parts, rows];

@@ -15,7 +15,7 @@ export const R_FENCE = 'R-FENCE';
 
 /** A batch of rows that are written together, with the TiKV client calls that are in flight for it. */
 export class Batch implements Caller {
-  /** The time at which the batch is given up. A transaction has no deadline. */
+  /** The time at which the batch is given up. Infinity if the batch is a transaction, which has no deadline. */
   deadlineUs = Infinity;
   request = 0;
   undetermined = false;
@@ -36,7 +36,7 @@ export class Batch implements Caller {
   }
 }
 
-/** Connects a sink's TiKV client to its capture. A new host is created for each event that the sink handles. */
+/** The callbacks through which a sink's TiKV client reaches its capture. A new instance is created for each event that the sink handles. */
 export abstract class SinkHost implements ClientHost {
   constructor(
     protected readonly context: CaptureContext,

@@ -150,7 +150,7 @@ export class TxnSink implements SpanSink, TxnWriter {
     transaction.begin(this.batch, host, ctx);
   }
 
-  /** Takes as many whole transactions as fit into a batch. Without R-TXN-SINK-WHOLE, it takes a single row. */
+  /** Takes as many whole transactions as fit into a batch. With the rule R-TXN-SINK-WHOLE off, it takes a single row. */
   private takeBatch(context: CaptureContext): readonly CdcRow[] {
     const { rows } = this;
     const limit = context.env.config.ticdc.sinkBatchEntries;

@@ -28,7 +28,7 @@ export interface SleptTimer {
 
 export class TxnWriterHost extends SinkHost implements TxnHost {
   protected readonly part = 'txn';
-  /** A sink always commits the primary key first. Switching that rule off affects only clients of the upstream cluster. */
+  /** A sink always commits the primary key first. Turning off the rule R-TXN-PRIMARY-FIRST affects only clients of the upstream cluster. */
   readonly primaryFirst = true;
 
   constructor(
@@ -69,7 +69,8 @@ export class TxnWriterHost extends SinkHost implements TxnHost {
   }
 
   /**
-   * A sink leaves no work to run in the background. It has no deadline and stops only when closed, and its successor resolves its locks.
+   * Returns null, since a sink does not roll back a failed transaction in the background. A sink has no deadline and stops only when it is
+   * closed, and then the span's next sink resolves the locks that it left.
    */
   background(): null {
     return null;
