@@ -4,8 +4,8 @@ import type { ClientConfig } from '../../model/config.ts';
 import { US_PER_MS } from '../../model/time.ts';
 
 /**
- * The kinds of backoff before a retry (client-go: config/retry/config.go). Each call counts each kind separately: the n-th wait of a
- * kind is `min(cap, base · 2ⁿ)`. With equal jitter, half of the wait is fixed and half is random.
+ * The kinds of backoff before a retry (client-go: config/retry/config.go). The retries of one request count each kind separately: the n-th
+ * wait of a kind is `min(cap, base · 2ⁿ)`. With equal jitter, half of the wait is fixed and half is random.
  */
 export const BACKOFFS = [
   'regionMiss',
@@ -49,7 +49,7 @@ function policyOf(kind: Backoff, config: ClientConfig): Policy {
     case 'txnLock':
       return jittered(100, 3_000);
     case 'txnLockFast':
-      // The base is about the duration of a commit, so fast timers do not shorten it (client-go: kv/variables.go).
+      // The base delay is about the duration of a commit, so `backoffRate` does not shorten it (client-go: kv/variables.go).
       return { ...jittered(100, 3_000), baseUs: 10 * US_PER_MS };
     case 'pdRpc':
       return jittered(500, 3_000);

@@ -8,7 +8,7 @@ import type { Backoff } from './backoff.ts';
 const NO_EPOCH: RegionEpoch = { confVer: 0, version: 0 };
 const NO_RANGE: KeyRange = { startKey: '', endKey: '' };
 
-/** The number of attempts of one call that get distinct numbers. Far more than fit into any deadline. */
+/** The number of attempts of one request that get distinct numbers in messages. No request is retried this often before its deadline. */
 const ATTEMPTS_PER_CALL = 4_096;
 
 /** An operation's request to one Region. The client adds the route and the call number, and retries until it gets a response. */
@@ -24,9 +24,9 @@ export interface CallSpec {
    * it with others (`ClientHost.onSpansRegions`).
    */
   readonly keys?: readonly string[];
-  /** An id that the operation chooses, to recognise the call. */
+  /** An id that the client's operation gives this request, to recognise its response or failure. */
   readonly tag: number;
-  /** The store to send the call to, once and regardless of the leader; its response is final. 0 to follow the routes. */
+  /** The store to send the request to, once and whether or not it is the leader; its response is final. 0 to route by the Region cache. */
   readonly pinned: StoreId;
 }
 
@@ -52,7 +52,7 @@ export interface Answer extends Message {
  */
 export class Call {
   readonly id: number;
-  /** The index of the caller that made the call. */
+  /** The index of the client operation (`Caller`) that made this request. */
   readonly caller: number;
   readonly spec: CallSpec;
   state: 'routing' | 'sent' | 'backoff' = 'routing';
@@ -65,7 +65,9 @@ export class Call {
   wake = 0;
   /** True if the current attempt must not be retried. */
   last = false;
-  /** The record of past attempts, kept by a host that chooses replicas. Replaced, never changed in place. */
+  /**
+   * The request's past attempts, recorded by a `ClientHost` that chooses the replica for each attempt. Replaced, never changed in place.
+   */
   tries: object | null = null;
   private backoffCounts: number[] = [];
 

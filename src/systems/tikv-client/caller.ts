@@ -33,7 +33,7 @@ export interface ClientHost {
   /** Returns an id that no request of this process has had, so that late responses to earlier requests match nothing. */
   nextId(): number;
   callerOf(index: number): Caller;
-  /** True if the caller's write must not be retried after a lost response, because a retry would be a second operation. */
+  /** True if the operation's write, such as a compare-and-swap, must not be retried after a lost response: it could take effect twice. */
   isNonIdempotent(caller: Caller): boolean;
   onAnswered(call: Call, answer: Answer, ctx: ActorContext): void;
   onGaveUp(call: Call, error: ClientFailure, ctx: ActorContext): void;
@@ -44,7 +44,7 @@ export interface ClientHost {
   onNoTs(caller: number, ctx: ActorContext): void;
   /** Called when an attempt has failed with an error that is retried. The call is still given up if its backoff would pass the deadline. */
   onRetry(call: Call, error: ClientFailure, ctx: ActorContext): void;
-  /** Passes `timer` back to the client after `us` microseconds. */
+  /** Sets a timer for the TiKV client: the process passes `timer` back to the client after `us` microseconds. */
   wake(us: number, timer: ClientTimer, ctx: ActorContext): void;
   /**
    * Returns the store and extra message fields for the next attempt, or null if no replica is left to try. Without this method, every

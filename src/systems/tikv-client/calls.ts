@@ -25,7 +25,8 @@ export interface WakeTimer {
 }
 
 /**
- * One client's calls in progress. Finds their Regions in the route cache, retries as client-go does, and reports each result to the host.
+ * One client's TiKV requests in progress. Finds their Regions in the route cache, retries as client-go does, and reports each result to the
+ * process that owns the client (`ClientHost`).
  */
 export class Calls {
   private routes = new Routes();
@@ -45,7 +46,9 @@ export class Calls {
     return this.open.get(call)?.spec.encodedKey ?? null;
   }
 
-  /** Returns the replies that the given calls, or all calls, wait for. A call without a route waits for `pd` first. */
+  /**
+   * Returns the replies that the requests in `ids`, or all requests, wait for. A request without a route first waits for PD's reply `pd`.
+   */
   awaited(ids: readonly number[] | undefined, pd: Extract<AwaitedReply, { on: 'pd' }>): AwaitedReply[] {
     const calls = ids?.flatMap((id) => this.open.get(id) ?? []) ?? [...this.open.values()];
     return calls.flatMap(({ state, spec, process, region, sentAtUs }): AwaitedReply[] => [
@@ -137,7 +140,7 @@ export class Calls {
     });
   }
 
-  /** Returns the smallest key that waits for a route, at which the scan for routes must start, or null if there is none. */
+  /** Returns the smallest key among the requests that wait for a route, or null if none waits. The next ScanRegions to PD starts there. */
   firstUnrouted(): string | null {
     let first: string | null = null;
     for (const id of this.routing) {
@@ -281,7 +284,7 @@ export class Calls {
     }
     const waitUs = backoffUs(backoff, call.waitsOf(backoff), host.client, ctx.rng('client/backoff'));
     call.countWait(backoff);
-    // A call is not given up from within `begin`, where its operation may be about to make further calls.
+    // Never give a request up while `begin` is still running, because the operation that called `begin` may be about to send more requests.
     const isBeginning = call.state === 'routing' && call.attempts === 1;
     if (!isBeginning && ctx.monotonicUs() + waitUs >= host.callerOf(call.caller).deadlineUs) {
       this.giveUp(call, error, host, ctx);

@@ -60,7 +60,7 @@ export class TikvClient {
     return this.calls.stores;
   }
 
-  /** Returns the encoded key of a caller's oldest call, or null if it has none. */
+  /** Returns the encoded key of an operation's oldest unanswered TiKV request, or null if it has no such request. */
   keyOfCall(caller: Caller): string | null {
     return this.calls.keyOf(caller.calls[0] ?? 0);
   }
@@ -86,7 +86,7 @@ export class TikvClient {
     this.calls.finish(caller, host, ctx);
   }
 
-  /** Requests a timestamp for this caller alone. The host receives it in `onTs`. */
+  /** Requests a timestamp from PD that no other operation shares. It is delivered to `ClientHost.onTs`. */
   askTs(caller: number, host: ClientHost, ctx: ActorContext): void {
     this.tsQueue.push(caller);
     this.askPd(host, ctx);
@@ -182,7 +182,10 @@ export class TikvClient {
     }
   }
 
-  /** Distributes a batch of timestamps, one per caller in request order. Returns false if the response matches no call in flight. */
+  /**
+   * Hands out PD's batch of timestamps, one per waiting operation in the order of asking. Returns false if the response does not match the
+   * TSO request in flight.
+   */
   private onTso(response: TsoResponse, host: ClientHost, ctx: ActorContext): boolean {
     if (!this.pdLink.endTso(response.id)) return false;
     if (response.error !== null) {

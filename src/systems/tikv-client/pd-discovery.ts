@@ -14,7 +14,9 @@ export interface DiscoveryTimer {
   readonly id: number;
 }
 
-/** Tracks PD's leader for a client. If that member fails, asks the others in turn for the leader, while the failed request backs off. */
+/**
+ * Tracks PD's leader for a client. If the leader fails, asks the other members in turn who leads now, while the failed request backs off.
+ */
 export class PdDiscovery {
   leader: ProcessId;
   /** True if the leader has failed, and no new leader is known yet. */
@@ -47,7 +49,7 @@ export class PdDiscovery {
     return true;
   }
 
-  /** Asks the next member for the leader. While no request is waiting, each member is asked only once. */
+  /** Asks the next PD member who the leader is. Unless a request to PD is waiting (`isAwaited`), stops after asking each member once. */
   onTimer({ id }: DiscoveryTimer, isAwaited: boolean, host: ClientHost, ctx: ActorContext): void {
     if (id !== this.timerId) return;
     this.timerId = 0;

@@ -117,7 +117,7 @@ export class PdLink {
   /** Abandons the calls in flight after the current member has failed. `leader` is the new leader if the member named one, else ''. */
   onFailed(leader: ProcessId, host: ClientHost, ctx: ActorContext): void {
     if (!this.pd.follow(leader)) this.pd.onFailed(host, ctx);
-    // Two members that each name the other would otherwise be asked in turn without a pause.
+    // Skip the backoff only for the first redirect, or two members that name each other as leader would be asked in turn without a pause.
     else if (!this.isRedirected) this.startOver();
     if (!this.idle) this.backOff(host, ctx);
   }
@@ -141,7 +141,10 @@ export class PdLink {
     else if (timer.kind === 'client.pd-retry' && timer.id === this.retryId) this.retryId = 0;
   }
 
-  /** True if a call has timed out. Sweeps are too far apart for this timeout, so a call that has used up half of it gets its own timer. */
+  /**
+   * Returns true if a request to PD has timed out. Also sets a timer for a request that has used up half of its timeout, because the
+   * client's periodic timeout checks are too far apart.
+   */
   checkOverdue(host: ClientHost, ctx: ActorContext): boolean {
     const timeoutUs = pdTimeoutUs(this.config);
     const dueUs = Math.min(this.scan?.sentAtUs ?? Infinity, this.tso?.sentAtUs ?? Infinity) + timeoutUs;

@@ -11,7 +11,7 @@ export interface Candidate {
   readonly store: StoreId;
   readonly isLearner: boolean;
   readonly isSlow: boolean;
-  /** True if the replica's store has the labels that the reader prefers. */
+  /** True if the replica's store has the labels that the reading client prefers. */
   readonly isClose: boolean;
 }
 
@@ -23,7 +23,7 @@ export interface Attempt {
   readonly failure?: ClientFailure;
 }
 
-/** The weights of a replica's score. Each outweighs all the lower ones together. */
+/** The weights of the criteria that score a replica for a read; the top score is chosen. Each weight exceeds the sum of all lower ones. */
 const NOT_SLOW = 16;
 const LABELS_MATCH = 8;
 const PREFERRED_LEADER = 4;

@@ -49,10 +49,10 @@ export function onRegionError(call: Call, error: RegionError, routes: Routes): B
 
 function onNotLeader(call: Call, hint: number, routes: Routes): Backoff | null {
   if (hint !== 0 && hint !== call.store && routes.setLeader(call.region, hint)) {
-    // The hint is unreachable: either the followers have not noticed the leader's failure yet, or only this client is cut off from it.
+    // The hinted leader is unreachable: either the followers have not noticed its failure yet, or only this client is cut off from it.
     if (!routes.stores.isReachable(hint)) return 'regionScheduling';
     call.hints++;
-    // Two stores that each name the other would otherwise be asked in turn without end.
+    // Follow only the first hint without a backoff, or two stores that name each other as leader would be asked in turn without end.
     return call.hints === 1 ? null : 'regionScheduling';
   }
   if (hint !== 0 && hint !== call.store) {

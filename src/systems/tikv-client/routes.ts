@@ -83,7 +83,8 @@ export class Routes {
   }
 
   /**
-   * Drops the cached routes in a range that have a voter on a failed store. After an unsafe recovery they may be newer than any survivor.
+   * Drops the cached routes in a range that have a voter on a failed store. After an unsafe recovery, such a route's epoch may be newer
+   * than that of any surviving replica.
    */
   private forgetLost({ startKey, endKey }: Region, failed: readonly StoreId[]): void {
     for (const { region } of this.table.scan(startKey, endKey, Infinity))

@@ -84,7 +84,8 @@ export class KnownStores {
   }
 
   /**
-   * Sends the due health checks to a Region's unreachable stores. Calls trigger this, so the checks stop once no used route has the store.
+   * Sends the due health checks to a Region's unreachable stores. Only requests to the Region trigger this, so a store is no longer checked
+   * once the client uses no Region with a peer on it.
    */
   probeDue({ peers }: Region, { backoffRate }: ClientConfig, ctx: ActorContext): void {
     const dueUs = ctx.monotonicUs() - PROBE_US / backoffRate;

@@ -1,4 +1,4 @@
-/** The indexes of the callers that wait for a timestamp: those not yet sent to PD, and those in the call in flight. */
+/** The client operations (callers) that wait for a timestamp, by index: those still queued, and those in the TSO request in flight. */
 export class TsQueue {
   private queued: number[] = [];
   private inFlight: number[] = [];
@@ -16,7 +16,7 @@ export class TsQueue {
     this.queued.push(caller);
   }
 
-  /** Moves all waiting callers into one call, and returns their number. */
+  /** Moves all queued operations into one TSO request, and returns how many there are. */
   send(): number {
     this.inFlight = this.queued;
     this.queued = [];

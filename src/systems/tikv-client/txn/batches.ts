@@ -84,7 +84,7 @@ function mayBeginBatch({ phase, items, queue, locks }: TxnWork, host: TxnHost, c
   if (queue.length === 0) return false;
   // The first batch has the primary, and its commit decides the transaction (R-TXN-PRIMARY-FIRST).
   if (phase === 'commit' && host.primaryFirst) return items.length === 0;
-  // A client that meets any other lock checks the primary, so the primary must be locked first.
+  // Lock the primary first, because another client that meets one of this transaction's other locks checks the primary.
   if (phase === 'lock' && locks === 'none') return items.length === 0;
   return !ctx.reaches('txn.commit-concurrency', items.filter(({ state }) => state !== 'done').length);
 }

@@ -5,8 +5,9 @@ import type { TxnCaller, TxnHost } from './host.ts';
 import { workOf } from './send.ts';
 
 /**
- * The retry budget of each phase, as a multiple of the limit `client.op-seconds`. With its 40 s these are client-go's budgets: 30 s for a
- * timestamp, 80 s for a prewrite or a commit, and 40 s for the rest (client-go: txnkv/transaction/2pc.go, times `BackOffWeight`).
+ * The retry budget of each phase, as a multiple of the limit `client.op-seconds`. With that limit at 40 s, these are client-go's budgets:
+ * 30 s for a timestamp, 80 s for a prewrite or a commit, and 40 s for the rest (client-go: txnkv/transaction/2pc.go, times
+ * `BackOffWeight`).
  */
 const BUDGETS: Readonly<Record<TxnPhase, number>> = {
   ...{ 'start-ts': 0.75, 'for-update-ts': 0.75, 'min-commit-ts': 0.75, 'commit-ts': 0.75 },
@@ -14,7 +15,7 @@ const BUDGETS: Readonly<Record<TxnPhase, number>> = {
   ...{ idle: 1, read: 1, lock: 1, release: 1, rollback: 1, cleanup: 1 },
 };
 
-/** Gives a transaction the whole budget of its current phase. A caller that never gives up keeps having no deadline. */
+/** Resets a transaction's deadline to the full retry budget of its current phase. An infinite deadline stays infinite. */
 export function renewBudget(caller: TxnCaller, ctx: ActorContext): void {
   if (caller.deadlineUs === Infinity) return;
   const seconds = BUDGETS[workOf(caller).phase] * ctx.limit('client.op-seconds');

@@ -16,7 +16,7 @@ export interface TxnPlan {
   readonly reads: readonly string[];
   /** The position in `reads` at which each statement's keys end. If absent, one statement reads them all. */
   readonly statements?: readonly number[];
-  /** For an interactive transaction, which is never retried: the step after the statements so far. */
+  /** For an interactive transaction, which is never retried: whether it stays open, commits or rolls back after its statements so far. */
   readonly ending?: 'open' | 'commit' | 'rollback';
   /** The transaction mode, optimistic by default. */
   readonly mode?: TxnMode | undefined;
@@ -97,7 +97,10 @@ export interface TxnHost {
   cancel(caller: TxnCaller): void;
   askTs(caller: TxnCaller, ctx: ActorContext): void;
   sleep(caller: TxnCaller, us: number, ctx: ActorContext): void;
-  /** Returns a new caller that takes over this one's state and continues in the background, or null if the host must not write any more. */
+  /**
+   * Returns a new `TxnCaller` that takes over the transaction's state, to finish its work in the background. Returns null if the process
+   * must not write any more.
+   */
   background(caller: TxnCaller, ctx: ActorContext): TxnCaller | null;
   trace(caller: TxnCaller, event: TxnEvent, ctx: ActorContext): void;
   end(caller: TxnCaller, how: TxnOutcome, ctx: ActorContext): void;

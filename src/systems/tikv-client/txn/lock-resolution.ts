@@ -11,7 +11,7 @@ export interface LockResolution {
   readonly lock: LockInfo;
   /** The keys whose locks are resolved once the transaction's outcome is known. */
   readonly keys: readonly string[];
-  /** True to resolve the transaction's locks in the whole Region. Writers do so, since their next attempt would meet the next lock. */
+  /** True to resolve all of the transaction's locks in the Region. A blocked writer does so, or its retry would meet another of them. */
   readonly clearsRegion?: boolean;
   /** The number of outstanding responses. */
   readonly pendingResponses: number;
@@ -120,7 +120,8 @@ function decide(resolution: LockResolution): Step {
 /** Resolves the encountered locks (client-go: txnkv/txnlock/lock_resolver.go, resolveLock and resolvePessimisticLock). */
 function resolveEncountered(resolution: LockResolution, commitTs: Ts): Step {
   const { lock, keys, clearsRegion = false } = resolution;
-  // The status check has already removed a pessimistic primary lock, and client-go then does not clear the Region.
+  // If the encountered lock is a pessimistic primary, the status check has already removed it, and client-go then does not resolve the
+  // transaction's other locks in the Region.
   if (!clearsRegion || (lock.isPessimistic && lock.key === lock.primary))
     return resolveKeys(resolution, commitTs, keys);
   const isOneEnough = lock.isPessimistic === true || keys.length >= RESOLVE_LITE_KEYS;

@@ -91,7 +91,7 @@ export function onForUpdateTs(caller: TxnCaller, forUpdateTs: Ts, host: TxnHost,
     sendBatches(caller, host, ctx);
     return false;
   }
-  // The value came with the fair lock, and is as of the lock's ts: the lock may have been lost since.
+  // Fair locking already returned the value with the lock. Trace the read at that lock's ts, since the lock may have been lost afterwards.
   const { key, lockTs = forUpdateTs } = must(mutations.at(-1), 'the key of the statement');
   host.trace(
     caller,
@@ -101,7 +101,7 @@ export function onForUpdateTs(caller: TxnCaller, forUpdateTs: Ts, host: TxnHost,
   return true;
 }
 
-/** Adds the lock's for-update ts to each write whose key a fair request locked, so that the store can verify that lock. */
+/** Adds the lock's for-update ts to each write whose key was locked with fair locking, so that the store can verify that lock. */
 export function withLockTs(writes: readonly TxnWrite[], { mutations }: TxnWork): readonly TxnWrite[] {
   const lockTsOf = new Map(mutations.map(({ key, lockTs }) => [key, lockTs]));
   return writes.map((write) => {

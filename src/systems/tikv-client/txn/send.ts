@@ -16,7 +16,7 @@ const REQUEST_BYTES = 64;
 /** A request without the routing fields that the client fills in. */
 export type KvBody = Unrouted<KvGet | TxnCommandMessage>;
 
-/** Makes one call to the Region of `key`. `tag` is the index of the item that the call belongs to. */
+/** Sends one request to the Region of `key`. `tag` is the index in `TxnWork.items` of the read or batch that the request belongs to. */
 export function send(
   caller: TxnCaller,
   tag: number,

@@ -79,7 +79,7 @@ export const transaction = {
         else onCommitted(caller, index, host, ctx);
         return;
       case 'kv.rollback-response':
-        // An unanswered attempt at a one-phase commit may have arrived after a later attempt had failed.
+        // The rollback may find the transaction committed: an unanswered one-phase commit can reach the store after its retry has failed.
         if (response.keyError?.type === 'Committed' && phase === 'rollback' && workOf(caller).options.onePc)
           endInOnePhase(caller, response.keyError.commitTs, host, ctx);
         else onRolledBack(caller, index, host, ctx);
@@ -221,7 +221,7 @@ function beginCommit(caller: TxnCaller, writes: readonly TxnWrite[], host: TxnHo
   const options = { ...bySize, lockTtlMs, keepAlive };
   const work: TxnWork = { ...before, mutations, options, ttlMs: lockTtlMs + ageMs(before, ctx) };
   if (options.asyncCommit || options.onePc) {
-    // The stores choose the commit ts, which must still be above that of every transaction committed so far.
+    // The stores choose the commit ts. Get a lower bound from PD first, so that it is above that of every transaction committed so far.
     caller.work = { ...work, phase: 'min-commit-ts' } satisfies TxnWork;
     askTs(caller, host, ctx);
   } else {
@@ -353,8 +353,8 @@ function onKeyError(
   if (phase !== 'read' && phase !== 'prewrite') return;
   if (error.type === 'KeyIsLocked') {
     const { lock, others = [] } = error;
-    // A writer waits only for older transactions, so waits cannot form a cycle. A younger transaction would commit above this one's start
-    // ts anyway (client-go: txnkv/transaction/prewrite.go).
+    // A prewrite waits only for the locks of older transactions, so waits cannot form a cycle. A younger transaction would commit above
+    // this one's start ts, which is a write conflict anyway (client-go: txnkv/transaction/prewrite.go).
     if (phase === 'prewrite' && [lock, ...others].some((each) => each.startTs > startTs))
       rollback(caller, ['failure.error', 'WriteConflict'], true, host, ctx);
     else onLocksEncountered(caller, index, [lock, ...others], host, ctx);
@@ -364,7 +364,8 @@ function onKeyError(
     giveUp(caller, ['failure.gc-too-early', error.safePoint], host, ctx);
     return;
   }
-  // These errors are retried: the next attempt reads the other transaction's write, and so also sees a key that already exists.
+  // These errors restart the transaction. That includes AlreadyExist: the next attempt reads the other transaction's write, and so sees
+  // that the key exists.
   const isRetryable = ['WriteConflict', 'AlreadyExist', 'PessimisticLockNotFound'].includes(error.type);
   rollback(caller, ['failure.error', error.type], isRetryable, host, ctx);
 }
@@ -440,7 +441,7 @@ function takeNextStep(caller: TxnCaller, index: number, next: Next, host: TxnHos
 
 /* ---- calls ----------------------------------------------------------------------------------------------------- */
 
-/** Sends an item's request again, after the blocking lock was resolved or a backoff has ended. */
+/** Resends the request of the read or batch at `index`, after the blocking lock was resolved or a backoff has ended. */
 function retryItem(caller: TxnCaller, index: number, host: TxnHost, ctx: ActorContext): void {
   caller.work = withItem(workOf(caller), index, { state: 'open', resolution: null });
   sendItem(caller, index, host, ctx);

@@ -71,7 +71,7 @@ export interface TxnWork {
   readonly error: ClientFailure;
   /** True if the transaction may be retried after the rollback. */
   readonly mayRetry: boolean;
-  /** The time until which the transaction is restarted after a conflict (monotonic µs). */
+  /** The deadline for retries (monotonic µs): a conflict after this time fails the transaction instead of restarting it. */
   readonly retriesUntilUs: number;
 }
 
