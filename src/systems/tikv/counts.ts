@@ -12,7 +12,10 @@ import type { Store } from './raftstore/state.ts';
 /** The maximum number of quorum rounds shown for one store. */
 const SHOWN_MAX = 32;
 
-/** Looks up another store. A round is shown from both ends: the requester knows which replies arrived, and each voter what it decided. */
+/**
+ * Looks up another store. Showing a quorum round needs both sides: the requester knows which replies arrived, and each voter knows what it
+ * decided.
+ */
 export type StoreLookup = (store: StoreId) => Store | undefined;
 
 type RoundSummary = Pick<QuorumRoundRow, 'what' | 'since'> &
@@ -20,7 +23,10 @@ type RoundSummary = Pick<QuorumRoundRow, 'what' | 'since'> &
     answerOf(store: StoreId, peer: number): VoterAnswer | null;
   };
 
-/** Returns the rounds in which this store has waited long for a quorum, and its elections that have just ended. */
+/**
+ * Returns, for display, the quorum rounds (such as elections, commits and read indexes) in which this store has waited long for a majority,
+ * and its elections that have just ended.
+ */
 export function storeRounds(s: Store, checks: Rounds, storeOf: StoreLookup, nowUs: number): QuorumRoundRow[] {
   const rows: QuorumRoundRow[] = [];
   const add = (peer: Peer, count: RoundSummary | null): void => {
@@ -77,7 +83,7 @@ function election(s: Store, peer: Peer, ballot: Ballot, storeOf: StoreLookup): R
     if (store === s.storeId) return grantedAnswer(store, since, countedVote !== undefined);
     const voter = storeOf(store);
     const latestReply = voter && answerTo(voter, { what, region: peer.region.id, asker: s.storeId, term });
-    // A late reply to an earlier pre-vote of the same term counts too, and may differ from the voter's latest reply.
+    // The candidate also counts a late reply to an earlier pre-vote of the same term, so a counted vote may differ from the voter's latest.
     const isMatchingReply =
       countedVote === undefined
         ? (latestReply?.atUs ?? -1) >= since
@@ -90,7 +96,9 @@ function election(s: Store, peer: Peer, ballot: Ballot, storeOf: StoreLookup): R
   return { what, term, since, ended, answerOf };
 }
 
-/** Returns the round of the first uncommitted entry. An entry of an older term can be on a majority and still be uncommitted. */
+/**
+ * Returns which voters have the leader's first uncommitted entry. An entry of an older term can be on a majority and still be uncommitted.
+ */
 function commit(peer: Peer, storeOf: StoreLookup): RoundSummary | null {
   const { raft } = peer;
   if (raft.committed === raft.lastIndex) return null;
@@ -106,7 +114,7 @@ function commit(peer: Peer, storeOf: StoreLookup): RoundSummary | null {
   return { what: 'commit', term, index, since, answerOf };
 }
 
-/** Returns the round of the oldest pending read index. It has no refusals, because a voter that refuses deposes the leader. */
+/** Returns which voters have confirmed the oldest pending read index. No refusals are listed, since a refusal deposes the leader. */
 function read({ raft, reads }: Peer): RoundSummary | null {
   const since = reads[0]?.startedUs;
   // A leader sends no read index heartbeats before its first commit.

@@ -57,7 +57,7 @@ export function onGcSafePoint(s: Store, safePoint: Ts, ctx: ActorContext): void 
     ctx.trace({ kind: 'gc.rows-collected', ...eventFields, keys: [...rows.keys()], tss: [...rows.values()] });
 }
 
-/** Returns the commit ts of each key's newest collected put. Relies on the versions of a key being ordered newest first. */
+/** Returns, by key, the commit ts of the newest put in `garbage`. Relies on the versions of a key being ordered newest first. */
 function newestPuts(garbage: readonly Garbage[]): ReadonlyMap<string, Ts> {
   const rows = new Map<string, Ts>();
   for (const { encodedKey, ts } of garbage.filter(({ isPut }) => isPut).map(({ key }) => splitVersion(key))) {

@@ -61,7 +61,7 @@ export class ConcurrencyManager {
 
   /** Returns the guard with the smallest timestamp, which bounds the resolved ts, or null if no write is in flight. */
   oldest(): KeyGuard | null {
-    // Guards are inserted in timestamp order, and a flush only raises the timestamps, so the first guard is the smallest.
+    // The first guard is the smallest: guards are inserted in ts order, and flushing the timestamp cache only raises later ones.
     let oldest: KeyGuard | null = null;
     for (const guard of this.guards.values()) {
       oldest = guard;

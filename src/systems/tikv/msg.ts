@@ -28,7 +28,9 @@ export interface RegionRaftMessage {
   readonly startKey: string;
   readonly endKey: string;
   readonly message: RaftMessage;
-  /** For a broadcast: the stores of the peers to forward it to, because the agent may not know a new member yet. */
+  /**
+   * For a MsgBroadcast: the stores of the peers to forward it to. The forwarding follower (agent) may not know a new member's store yet.
+   */
   readonly targets?: readonly StoreId[] | undefined;
 }
 
@@ -73,7 +75,7 @@ export interface WantRollback extends Message {
   readonly region: RegionId;
   readonly store: StoreId;
   readonly commit: number;
-  /** True if the target no longer has a peer on the sender's store. If the merge has finished, the source peer is then stale. */
+  /** True if the merge's target Region no longer has a peer on the sender's store. If the merge has finished, the sending peer is stale. */
   readonly targetGone?: boolean;
 }
 
@@ -81,10 +83,10 @@ export interface WantRollback extends Message {
 export interface GcPeer extends Message {
   readonly kind: 'raft.gc-peer';
   readonly region: RegionId;
-  /** The Region's peers on the receiving store were removed, up to this id. Peer ids are never reused. */
+  /** Every peer of the Region on the receiving store with this id or a lower one has been removed. Peer ids are never reused. */
   readonly peer: PeerId;
   readonly store: StoreId;
-  /** The Region that `region` was merged into. The peer is kept while the target's peer on its store may still absorb it. */
+  /** The Region that `region` was merged into. The receiving store keeps its source peer while a local peer of the target may absorb it. */
   readonly mergeTarget?: Region;
 }
 
@@ -95,7 +97,7 @@ export interface GcPeerResponse extends Message {
   readonly peer: PeerId;
 }
 
-/** The leader's check, before a leader transfer, that the target could serve immediately (RFC 0037). */
+/** The leader's check, before a leader transfer, that the peer that is to become leader could serve immediately (RFC 0037). */
 export interface PreTransfer extends Message {
   readonly kind: 'raft.pre-transfer';
   readonly region: RegionId;
@@ -104,7 +106,9 @@ export interface PreTransfer extends Message {
   readonly term: number;
   /** Last index of the leader's log. */
   readonly index: number;
-  /** The index of the entry with the leader's pessimistic locks, or 0. The target replies only after it has applied that entry. */
+  /**
+   * The index of the entry that holds the leader's in-memory pessimistic locks, or 0. The transfer target replies only after applying it.
+   */
   readonly mustApply: number;
 }
 
@@ -170,7 +174,8 @@ export type RegionError =
 /* ---- RawKV -------------------------------------------------------------------------------------------- */
 
 /**
- * In all requests, `request` identifies the operation in the trace. `call` is the caller's number for this attempt, echoed in the response.
+ * In all requests, `request` identifies the client's operation in the trace. `call` identifies this attempt at the request, and the
+ * response echoes it.
  */
 
 /** A write of one or more pairs, which all share one timestamp (docs/protocols/raw-writes.md#one-timestamp-per-batch). */
@@ -442,7 +447,7 @@ export interface CheckStalePeer extends Message {
   readonly region: RegionId;
   readonly peer: PeerId;
   readonly store: StoreId;
-  /** True if the peer is the source of a merge whose target is no longer on its store. */
+  /** True if the asking peer is the source of a merge, and its store no longer has a peer of the target Region. */
   readonly mergedElsewhere: boolean;
 }
 

@@ -104,7 +104,10 @@ function writesInFlight(s: Store, nowUs: number): Map<RegionId, InFlightWrite[]>
   return byRegion;
 }
 
-/** Returns the writes together with the Region's transaction locks, oldest first. A lock's age is that of its transaction. */
+/**
+ * Returns the Region's raw writes in flight (`writes`) together with its prewrite locks, oldest first. A lock's age is that of its
+ * transaction.
+ */
 function withTxnLocks(
   s: Store,
   peer: Peer,
@@ -157,7 +160,7 @@ function peerStatus(s: Store, peer: Peer, nowUs: number): PeerRow {
   };
 }
 
-/** A peer is shown as an agent if it has forwarded entries within this time. */
+/** A peer is shown as a forwarding follower (agent) if it has forwarded its leader's entries within this time. */
 const RELAYING_US = US_PER_S;
 
 function noteOf(s: Store, peer: Peer, nowUs: number): PeerRow['note'] {

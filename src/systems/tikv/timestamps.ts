@@ -28,7 +28,7 @@ type WaitingWrite =
   | { readonly type: 'latched-cas'; readonly task: number }
   | { readonly type: 'proposal'; readonly work: ProposalWork };
 
-/** A waiter whose wait has ended, with the result. */
+/** An operation whose wait for timestamps from PD has ended, with the timestamp or the error. */
 export interface TsReady {
   readonly waiter: TsWaiter;
   readonly ts: Ts | null;
@@ -117,7 +117,10 @@ export class StoreTimestamps {
     return this.lastRefresh;
   }
 
-  /** Returns a timestamp that PD granted after the first `refreshes` requests, or null if none has arrived. Sends a request if needed. */
+  /**
+   * Returns a timestamp from a clock refresh request later than number `refreshes`, or null if PD has not answered one yet. Sends such a
+   * request if none was sent.
+   */
   grantedAfter(refreshes: number, ctx: ActorContext): Ts | null {
     if (this.lastRefresh === refreshes) this.call({ id: ++this.lastRefresh, count: 1 }, ctx);
     return this.lastAnswered > refreshes ? this.lastTso : null;
@@ -140,7 +143,7 @@ export class StoreTimestamps {
    * transactions.
    */
   getCandidate(): Ts | null {
-    // PD has missed a refresh, so the candidate would be the same as before.
+    // PD has not answered a refresh of the hybrid clock, so the candidate would be the same as before.
     if (this.unanswered > 1) return null;
     const ts = this.getTs();
     return ts === null || this.clock === null ? ts : minTs(ts, this.lastTso);
@@ -199,7 +202,9 @@ export class StoreTimestamps {
     return this.finish(this.provider.onRenewFailed(call.id), storeId, ctx);
   }
 
-  /** Turns the cache on for the first raw write in a cluster of tables, such as a write typed in the console. */
+  /**
+   * Turns the timestamp cache on at the first raw write in a cluster that expected only transactions, such as a write that the user types.
+   */
   private enableCache(ctx: ActorContext): void {
     if (this.caches || !this.config.causalTs.cache) return;
     this.provider.caches = true;

@@ -8,7 +8,7 @@ import { NO_POSITION, Writes } from './writes.ts';
 const BTree = ((SortedBTree as { default?: typeof SortedBTree }).default ??
   SortedBTree) as typeof SortedBTree;
 
-/** A key's value or, once the write history is recorded, the position of the key's newest write. */
+/** A key's value or, once the tree records its write history, the position of the key's newest write in that history. */
 type Entry = string | number;
 
 /** The tree and the write history that all copies of a {@link VersionedTree} share. */
@@ -76,7 +76,7 @@ export class VersionedTree {
   /** Returns the first entry at or after `key`. */
   firstFrom(key: string): readonly [string, string] | undefined {
     const { tree } = this.written;
-    // The first entry is usually visible to this copy, and an iterator costs more than this lookup.
+    // Try a direct lookup first: an iterator costs more, and the shared tree's first entry usually exists in this copy's version too.
     const pair = tree.getPairOrNextHigher(key);
     if (pair === undefined) return undefined;
     const value = this.visible(pair[1]);
@@ -106,7 +106,10 @@ export class VersionedTree {
     }
   }
 
-  /** Starts the write history before a keyframe is taken. For a store that joined during the run, a keyframe is the first copy. */
+  /**
+   * Starts the write history before the simulation's state is saved as a keyframe. For a store that joined during the run, that keyframe is
+   * the first copy of the tree.
+   */
   [NORMALISE_LAYOUT_METHOD](): void {
     if (this.written.writes === null) this.startHistory();
   }
@@ -157,7 +160,10 @@ export class VersionedTree {
       tree.set(key, writes.add(value, typeof knownEntry === 'number' ? knownEntry : NO_POSITION));
   }
 
-  /** True if another copy has already recorded a different key or value at this position. `known` is the entry of the key being written. */
+  /**
+   * True if the shared write history already has a different key or value at the position where this copy of the tree writes next. `known`
+   * is the entry of the key being written.
+   */
   private differsFromRecorded(known: Entry | undefined, value: string | null): boolean {
     const { writes } = this.written;
     const { place } = this;

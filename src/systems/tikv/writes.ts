@@ -3,7 +3,7 @@ import { STRINGS_PER_PAGE } from '../../base/string-pool.ts';
 
 const PAGE = 1_024;
 
-/** The position that stands for "before the key's first write". */
+/** The position in the write history that means "no write", as before a key's first write. */
 export const NO_POSITION = -1;
 /** The value recorded for a deletion. */
 const DELETED = -1;

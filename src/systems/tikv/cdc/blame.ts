@@ -6,7 +6,7 @@ import type { Store } from '../raftstore/state.ts';
 import type { Downstream } from './delegate.ts';
 import type { CdcEndpoint } from './endpoint.ts';
 
-/** A resolved ts counts as stalled if it has not advanced for this long, which is several rounds. */
+/** A resolved ts counts as stalled if it has not advanced for this long, which spans several resolved-ts rounds. */
 const STALLED_US = 500_000;
 
 /**

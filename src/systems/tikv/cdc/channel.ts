@@ -59,7 +59,7 @@ export class Channels {
   send(stream: StreamId, untagged: EventFeedMessage, ctx: ActorContext): void {
     let channel = this.byStream.get(stream);
     if (channel === undefined) {
-      // The name of a stream of schema changes itself contains a slash.
+      // Only the first slash ends the capture's name: the name of a stream of schema changes (DDL) contains another slash.
       const [to = '', ...rest] = stream.split('/');
       const streamName = rest.length === 0 ? undefined : rest.join('/');
       channel = { to, own: streamName, credit: this.config.streamWindowBytes, bytes: 0, messages: [] };

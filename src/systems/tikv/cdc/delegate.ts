@@ -55,7 +55,7 @@ export class Delegate {
   /** Identifies this observation of the Region. Batches with another id are from an earlier leadership, and are ignored (R-OBSERVE-ID). */
   readonly observeId: number;
   downstreams: Downstream[] = [];
-  /** False if observation has stopped although subscribers remain, which happens only without R-KEEP-OBSERVING. */
+  /** False if the Region is no longer observed although subscribers remain. This happens only with the rule R-KEEP-OBSERVING off. */
   observing = true;
   locks = new LockTracker();
 

@@ -24,7 +24,7 @@ export function onBatch(
   const delegate = c.delegates.get(region);
   if (delegate === undefined || !delegate.observing) return;
   if (c.rules.observeId && delegate.observeId !== observeId) return;
-  // A Region may hold both raw and transactional rows. Only one list is filled at a time, to keep the order of the log.
+  // A Region may hold both raw and transactional rows. Only one of `rows` and `txns` is filled at a time, so rows are sent in log order.
   let rows: CdcRow[] = [];
   let txns: CdcTxnRow[] = [];
   const flush = (): void => {

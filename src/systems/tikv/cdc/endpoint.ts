@@ -68,7 +68,7 @@ export class CdcEndpoint implements RaftstoreObserver {
     return this.rounds.last;
   }
 
-  /** The number of tasks in the FIFO. */
+  /** The number of tasks in the CDC endpoint's queue. */
   get queued(): number {
     return this.c.queued;
   }
@@ -148,7 +148,7 @@ export class CdcEndpoint implements RaftstoreObserver {
     this.end(region.id, { type: 'RegionNotFound' }, ctx);
   }
 
-  /** Ends the Region's subscriptions. Without R-DESTROY-EVENT the subscribers are never notified (tikv#7356). */
+  /** Ends a destroyed Region's subscriptions. With the rule R-DESTROY-EVENT off, the subscribers are never notified (tikv#7356). */
   onRegionDestroyed(region: RegionId, ctx: ActorContext): void {
     if (this.c.rules.destroyEvent) this.end(region, { type: 'RegionNotFound' }, ctx);
   }
@@ -234,7 +234,7 @@ export class CdcEndpoint implements RaftstoreObserver {
 
   onCheckLeader(from: ProcessId, message: CheckLeader, ctx: ActorContext): void {
     const work: CheckLeaderWork = { kind: 'check-leader', from, message };
-    // The check only reads memory, so its cost is counted as part of the network round trip.
+    // Queue CheckLeader with a cost of 0: it only reads memory, so its time is counted as part of the network round trip.
     ctx.enqueue(CHECK_LEADER_LANE, work, 0);
   }
 
@@ -242,7 +242,7 @@ export class CdcEndpoint implements RaftstoreObserver {
     this.onRound(this.rounds.onAnswer(message, ctx), ctx);
   }
 
-  /** Queues a round's result for publishing, behind all changes applied before its candidate was chosen (R-FIFO-ENDPOINT). */
+  /** Queues a round's resolved ts for publishing, behind all changes that were applied before that ts was chosen (R-FIFO-ENDPOINT). */
   private onRound(resolved: Resolved | null, ctx: ActorContext): void {
     if (resolved === null) return;
     if (this.c.rules.fifoEndpoint) this.c.enqueue({ kind: 'min-ts', ...resolved }, ctx);

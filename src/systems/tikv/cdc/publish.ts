@@ -45,7 +45,7 @@ export function publish(c: CdcState, { candidate, unapplied, regions }: Resolved
   }
 }
 
-/** Returns the `regions` that have no unfinished task queued before task `n` (R-FIFO-ENDPOINT). */
+/** Returns the `regions` that have no unfinished task ahead of task number `n` in the CDC endpoint's queue (R-FIFO-ENDPOINT). */
 export function withoutPendingTasks(
   c: CdcState,
   regions: readonly RegionId[],

@@ -18,7 +18,7 @@ import type { Lock } from '../txn-records.ts';
 import type { CdcRules } from './rules.ts';
 import { committedRow, oldValueTs, prewriteRow, valueBefore } from './txn-rows.ts';
 
-/** Returns true if a chunk is full with this many entries and bytes. */
+/** Returns true if a chunk of an incremental scan is full with this many entries and bytes. */
 type IsFull = (entries: number, bytes: number) => boolean;
 
 export interface ScanChunk {

@@ -34,7 +34,7 @@ export function startScans(c: CdcState, ctx: ActorContext): void {
   }
 }
 
-/** Starts a subscription's scan. Deltas queued after this task are delivered to the subscriber; the scan covers the earlier changes. */
+/** Starts a subscription's incremental scan. Changes queued at the endpoint from now on are streamed; the scan covers the earlier ones. */
 export function initialize(c: CdcState, region: RegionId, key: number, scan: Scan, ctx: ActorContext): void {
   const delegate = c.delegates.get(region);
   if (delegate === undefined || delegate.find(key) === null) {
@@ -59,7 +59,10 @@ export function threadOf(c: CdcState, downstream: number): number | null {
   return null;
 }
 
-/** Starts observing only now, without R-SNAPSHOT-ATOMIC. Changes applied since the snapshot are then neither scanned nor streamed. */
+/**
+ * Starts observing the Region when its scan starts, instead of at the snapshot. Used only with the rule R-SNAPSHOT-ATOMIC off: changes
+ * applied in between are then neither scanned nor streamed.
+ */
 function observeLate(c: CdcState, region: RegionId): void {
   const peer = c.s.peers.get(region);
   const delegate = c.delegates.get(region);
@@ -131,7 +134,9 @@ function sendChunk(c: CdcState, scan: Scan, chunk: ScanChunk, ctx: ActorContext)
   releaseThread(c, scan.downstream.key, ctx);
 }
 
-/** True if the scan should continue. Without R-NO-EVENT-AFTER-ERROR it continues after its subscription has ended (tikv#17248). */
+/**
+ * True if the scan should continue. With the rule R-NO-EVENT-AFTER-ERROR off, it continues after its subscription has ended (tikv#17248).
+ */
 function isSubscribed(c: CdcState, scan: Scan): boolean {
   if (!c.rules.noEventAfterError) return true;
   const delegate = c.delegates.get(scan.region);

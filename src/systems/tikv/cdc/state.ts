@@ -25,14 +25,14 @@ export class CdcState {
   channels: Channels;
   nextObserveId = 1;
   nextKey = 1;
-  /** The number of tasks in the FIFO. */
+  /** The number of tasks in the CDC endpoint's queue. */
   queued = 0;
   /** The Region of each queued task that has one, by task number, oldest first. A fault may delay one Region's tasks while others pass. */
   waiting = new Map<number, RegionId>();
   private nextTask = 1;
   /** The subscriptions that wait for a scan thread, oldest first. */
   scanQueue: QueuedScan[] = [];
-  /** By scan thread, the key of the subscription that uses it. */
+  /** By scan thread, the id (`Downstream.key`) of the subscription whose incremental scan occupies the thread. */
   scanThreads = new Map<number, number>();
   /** The time (monotonic µs) until which the store's scans have used up their shared speed limit. */
   scanThrottledUntilUs = 0;

@@ -52,7 +52,7 @@ export interface ScanWork {
   readonly chunk: ScanChunk | null;
 }
 
-/** The lanes of the endpoint. Those of the scan threads are `scan/0`, `scan/1` … */
+/** The names of the CDC endpoint's work queues (lanes). Each scan thread has its own: `scan/0`, `scan/1` … */
 export const TASK_LANE = 'cdc';
 export const SCAN_LANE = 'scan';
 export const CHECK_LEADER_LANE = 'check-leader';

@@ -74,8 +74,8 @@ function longValue(modifies: readonly Modify[], engine: KvEngine, key: string, l
 }
 
 /**
- * Returns the ts at which to read the old value. Others may commit between a pessimistic transaction's start and its lock, but not later
- * (R-CDC-OLD-VALUE).
+ * Returns the ts at which to read a locked key's old value: the for-update ts of a pessimistic transaction, else the start ts. Other
+ * transactions may commit the key after a pessimistic transaction has started, until it locks the key (R-CDC-OLD-VALUE).
  */
 export function oldValueTs({ startTs, forUpdateTs = startTs }: Lock, rules: RowRules): Ts {
   return rules.oldValue ? forUpdateTs : startTs;
@@ -101,7 +101,7 @@ export function prewriteRow(key: string, lock: Lock, value: string | null, old: 
 function commitRow(storageKey: string, bytes: string): CdcTxnRow | null {
   const { encodedKey, ts } = splitVersion(storageKey);
   const write = decodeWrite(bytes);
-  // A rewritten record was already sent when it was first written. Only its overlapped-rollback mark is new.
+  // Skip a commit record that was rewritten only to mark an overlapped rollback: it was already sent when it was first written.
   if (write.type === 'lock' || write.isRewritten === true) return null;
   const common = {
     key: decodeRawKey(encodedKey),

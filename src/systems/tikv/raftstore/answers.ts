@@ -48,7 +48,10 @@ export function noteAnswer(
   ctx.trace({ kind: 'quorum.answered', what, region, asker, store: s.storeId, term, reason: refusal, other });
 }
 
-/** Records the reply to a periodic request. Agreement is the normal case, so only a change of the reply is traced. */
+/**
+ * Records this store's reply to a periodic quorum request, such as CheckLeader. Agreement is the normal case, so a reply is traced only if
+ * it differs from the previous one.
+ */
 export function noteRepeatedAnswer(
   s: Store,
   question: QuorumRequest,
@@ -63,7 +66,10 @@ export function noteRepeatedAnswer(
   else s.answers.set(key, { term: question.term, atUs: ctx.monotonicUs(), refusal, other });
 }
 
-/** Drops replies that no open round can need. A round lasts at most the longest election timeout, or until the next CheckLeader. */
+/**
+ * Drops the recorded replies that are too old for any open quorum round. Such a round lasts at most the longest election timeout, or until
+ * the next CheckLeader.
+ */
 export function forgetOldAnswers(s: Store, nowUs: number): void {
   const { raft, cdc } = s.options.config;
   const roundUs = Math.max(

@@ -20,7 +20,7 @@ import { answerPreTransfer, resumeTransfer } from './transfer.ts';
 import type { ObservedCommand } from './observers.ts';
 import { allowApplyUnpersisted } from './unpersisted.ts';
 
-/** Applies committed entries once the apply lane has processed them. */
+/** Applies committed entries, once their simulated time in the apply worker's queue has passed. */
 export function onApplyWork(s: Store, work: ApplyWork, ctx: ActorContext): void {
   s.applyQueued -= work.entries.length;
   const peer = s.peers.get(work.region);
@@ -34,7 +34,7 @@ export function onApplyWork(s: Store, work: ApplyWork, ctx: ActorContext): void 
   else peer.applying = appendedTo(peer.applying, task);
 }
 
-/** Applies entries up to a CommitMerge whose source is not ready. The remaining entries are kept in the peer. */
+/** Applies entries, but stops at a CommitMerge whose source peer is not ready. The remaining entries wait in `peer.applying`. */
 export function runApply(s: Store, peer: Peer, tasks: readonly ApplyTask[], ctx: ActorContext): void {
   peer.applying = SHARED_EMPTY_LIST;
   for (const task of tasks) {
@@ -223,7 +223,10 @@ function finishApplyBatch(s: Store, peer: Peer, run: ApplyBatch, ctx: ActorConte
   answer(s, peer, run, ctx);
 }
 
-/** Notifies the observers after the clients got their replies and the guards were released. Used only without R-OBSERVE-BEFORE-ACK. */
+/**
+ * Notifies the observers of applied writes only after the clients got their replies and the memory locks were released. Used only with the
+ * rule R-OBSERVE-BEFORE-ACK off.
+ */
 export function onLateObservation(s: Store, late: LateObservation, ctx: ActorContext): void {
   for (const observer of s.observers) observer.onApplied(late.region, late.observeId, late.commands, ctx);
 }

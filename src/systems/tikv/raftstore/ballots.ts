@@ -8,7 +8,7 @@ import type { Peer } from './peer.ts';
 import { INIT_TERM } from './state.ts';
 import type { Store } from './state.ts';
 
-/** Tracks elections from outside the Raft core, for the trace and the frame. Nothing here changes a peer's behaviour. */
+/** Tracks elections from outside the Raft core, for the trace and for display. Nothing here changes a peer's behaviour. */
 
 /** True for the first elections at cluster start. They are not shown: no request waits for them, and a large cluster has thousands. */
 export function isBootstrapElection(term: number, nowUs: number): boolean {
@@ -20,7 +20,8 @@ export function asksForVote({ type }: RaftMessage): boolean {
 }
 
 /**
- * Opens a ballot if a peer's outgoing messages request votes. Only the messages reveal a repeated pre-vote, as role and term stay the same.
+ * Starts a new vote count (`peer.ballot`) if the peer's outgoing messages request votes. Only the messages reveal a repeated pre-vote, as
+ * role and term stay the same.
  */
 export function openBallot(peer: Peer, messages: readonly RaftMessage[], ctx: ActorContext): void {
   const request = messages.findLast(asksForVote);
@@ -30,7 +31,7 @@ export function openBallot(peer: Peer, messages: readonly RaftMessage[], ctx: Ac
   peer.ballot = { what: voteKind, term: request.term, sinceUs, ended: null, counted: [] };
 }
 
-/** Ends the ballot when the peer becomes leader or follower. A successful pre-vote is not ended: the vote's ballot replaces it. */
+/** Ends the vote count when the peer becomes leader or follower. The count of a won pre-vote is not ended: the real vote's replaces it. */
 export function closeBallot(peer: Peer, ctx: ActorContext): void {
   const { ballot, role } = peer;
   if (ballot?.ended === null && (role === 'leader' || role === 'follower'))

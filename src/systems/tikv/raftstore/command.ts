@@ -73,9 +73,9 @@ export interface SplitCommand extends AdminBase {
 
 export interface PrepareMergeCommand extends AdminBase {
   readonly type: 'prepare-merge';
-  /** The target as the source's leader knew it. */
+  /** The merge's target Region, as the source Region's leader knew it. */
   readonly target: Region;
-  /** The index up to which every source peer has the log. */
+  /** The index up to which every peer of the merge's source Region has the log. */
   readonly minIndex: number;
 }
 
@@ -141,7 +141,10 @@ export interface ProposalWork {
 /** A write that the storage layer's worker passes to the raftstore (docs/protocols/raw-writes.md#steps-of-a-raw-write, S5). */
 export interface StorageWork extends ProposalWork {
   readonly kind: 'storage';
-  /** Without R-LOCK-BEFORE-TS, the ts with which the memory lock is taken only at this step. TS_ZERO if no lock is to be taken here. */
+  /**
+   * With the rule R-LOCK-BEFORE-TS off: the ts of the write's memory lock, which is then taken only when the write is passed to the
+   * raftstore. TS_ZERO if no lock is to be taken then.
+   */
   readonly lateGuardTs: Ts;
 }
 
@@ -296,7 +299,8 @@ export function kindOf(entry: Entry): EntryKind {
 export function txnKindOf({ changes, modifies, inFlashback }: TxnCommand): EntryKind {
   if (inFlashback !== undefined) return 'flashback';
   for (const { type } of changes) if (type !== 'unlock') return type;
-  // A rollback that finds no lock writes only its record. A status check only raises a lock's min commit ts.
+  // Two commands list no change to a key: a rollback that finds no lock writes only a rollback record, and a status check only raises a
+  // lock's min commit ts.
   if (modifies.some(({ cf }) => cf === 'write')) return 'rollback';
   return changes.length > 0 ? 'unlock' : 'check-txn-status';
 }

@@ -62,14 +62,14 @@ function wasDestroyedHere(s: Store, region: Region): boolean {
 }
 
 /**
- * True if `region` is the target of this source's merge, at a version after the merge. A replica that starts from that version applies no
- * CommitMerge, so it needs no source (TiKV `need_gc_merge`, `maybe_destroy_source`).
+ * True if `region` is the Region that this peer was merged into, at a version after the merge. A target replica that starts from that
+ * version applies no CommitMerge, so it does not need the source peer (TiKV `need_gc_merge`, `maybe_destroy_source`).
  */
 export function isPastMerge({ mergedInto }: Peer, region: Pick<Region, 'id' | 'epoch'>): boolean {
   return mergedInto?.id === region.id && region.epoch.version > mergedInto.epoch.version;
 }
 
-/** True if no replica of the target on this store will ever absorb the source. */
+/** True if no replica of the merge's target Region on this store will ever absorb the source peer. */
 function isOrphanedSource(s: Store, source: Peer | undefined, target: Region): boolean {
   const local = s.peers.get(target.id);
   if (source !== undefined && local !== undefined && isPastMerge(source, local.region)) return true;

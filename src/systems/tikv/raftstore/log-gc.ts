@@ -74,8 +74,8 @@ function releaseSnapshot(s: Store, peer: Peer): void {
 }
 
 /**
- * True if a follower still needs the cached snapshot. In an idle Region it is made at one heartbeat and sent at the next. If a log GC tick
- * always falls between the two, that tick must not release it.
+ * True if a follower still needs the cached snapshot. In an idle Region a snapshot is made at one heartbeat and sent at the next. If log GC
+ * ticks always fall between two heartbeats, releasing the snapshot at those ticks would keep it from ever being sent.
  */
 function isSnapshotNeeded(s: Store, peer: Peer): boolean {
   const { heartbeatTicks, tickUs, logGcTickUs } = s.options.config.raft;

@@ -50,14 +50,14 @@ export function onRaftMessage(s: Store, item: RegionRaftMessage, ctx: ActorConte
   if (message.type === 'MsgSnap' && refusesSnapshot(s, peer, item, ctx)) return;
   if (message.type === 'MsgHeartbeatResp') peer.peerHeartbeatsUs?.set(item.fromPeer, ctx.monotonicUs());
   step(s, peer, item, ctx);
-  // The parent's current leader will campaign for the new Regions once it has applied the split.
+  // This peer need not campaign for the Regions split off from it: its current leader will do so once it has applied the split.
   if (peer.uncampaignedChildren.length > 0 && peer.raft.role === 'follower' && peer.raft.lead !== 0)
     peer.uncampaignedChildren = SHARED_EMPTY_LIST;
   s.touch(peer, ctx);
 }
 
 function answerWithoutReplica(s: Store, item: RegionRaftMessage, ctx: ActorContext): void {
-  // A request that is kept until a split is applied gets its reply after the split.
+  // Record a refusal, unless the request is kept for a Region that a split has yet to create here: that one is answered after the split.
   if (s.pendingMessages.get(item.region) !== item) answerCandidate(s, item, 'no-replica', 0, ctx);
   if (asksForVote(item.message) && wasRemovedBeforeMerge(s, item.region, item.fromPeer, item.epoch.confVer))
     sendGc(s, item.region, item.fromPeer, item.fromStore, ctx);
@@ -125,7 +125,7 @@ function wakeOnMessage(
   else if (vote || peer.asleep) wake(peer);
 }
 
-/** True if the message's snapshot is not admitted. An outdated snapshot needs no admission, because Raft ignores it. */
+/** Runs `admitSnapshot` on the message's snapshot, and returns true if it is refused. Skips an outdated snapshot, which Raft ignores. */
 function refusesSnapshot(s: Store, peer: Peer, item: RegionRaftMessage, ctx: ActorContext): boolean {
   const { snapshot } = item.message;
   return (

@@ -5,10 +5,13 @@ import type { DirectReason, Message as RaftMessage } from '../../../raft/index.t
 export const MESSAGE_OVERHEAD_BYTES = 64;
 /** The size of an entry, excluding its data. */
 const ENTRY_OVERHEAD_BYTES = 16;
-/** The size of each target in a broadcast: peer, store, term and index, as varints. */
+/** The bytes that a MsgBroadcast needs for each peer that it is to be forwarded to: peer, store, term and index, as varints. */
 const TARGET_BYTES = 16;
 
-/** The reason why a leader sent entries directly instead of through an agent. `catching-up` means that the follower lags the others. */
+/**
+ * The reason why a leader sent entries to a follower directly instead of through a forwarding follower (agent). `catching-up` means that
+ * the receiver lags the other followers.
+ */
 export type DirectCause = DirectReason | 'catching-up';
 
 interface Relayed {
@@ -77,8 +80,8 @@ function payloadOf(entries: RaftMessage['entries']): number {
 }
 
 /**
- * An agent's action other than forwarding entries immediately: reading entries from disk, finishing such a read after their leader was
- * deposed, sending a snapshot to a peer in its zone, or refusing to send one.
+ * An action of a forwarding follower (agent) other than forwarding entries immediately: reading entries from disk, finishing such a read
+ * after the leader that requested it was deposed, sending a snapshot to a peer in its zone, or refusing to send one.
  */
 export type AgentAction = 'disk-read' | 'late-read' | 'snapshot' | 'snapshot-refused';
 
@@ -87,9 +90,9 @@ export class Meter {
   readonly stores = new Map<StoreId, StoreTraffic>();
   /** The number of entries that this store's leaders appended. */
   entries = 0;
-  /** The number of zone tables passed to peers that keep their own: one per peer for each reply from PD. */
+  /** The number of times that a peer was given its own table of the stores' zones: once per peer for each reply from PD. */
   zoneNews = 0;
-  /** The number of times that this store's agents took each action. */
+  /** By action, the number of times that this store's peers took it as forwarding followers (agents). */
   readonly actions = new Map<AgentAction, number>();
 
   countAction(action: AgentAction): void {

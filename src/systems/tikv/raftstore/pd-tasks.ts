@@ -82,8 +82,8 @@ export function checkSize(s: Store, peer: Peer, ctx: ActorContext): void {
 const maxSize = (splitSize: number): number => (splitSize * 3) / 2;
 
 /**
- * Returns the encoded keys that cut parts of the split size off the Region's start. The last part is between half the split size and the
- * maximum size, unless `cutsMax` is reached. Every entry is assumed to have the average size.
+ * Returns the encoded keys that divide the Region, from its start, into parts of `splitSize` bytes. The last part is between half of
+ * `splitSize` and the maximum Region size, unless `cutsMax` keys are reached. Every entry is assumed to have the average size.
  */
 function sizedParts(s: Store, peer: Peer, splitSize: number, cutsMax: number): string[] {
   const entryBytes = peer.bytes / Math.max(1, peer.keys);

@@ -10,7 +10,7 @@ import type { EngineSnapshot } from '../engine.ts';
 export interface RegionSnapshot extends Payload {
   readonly region: Region;
   readonly data: EngineSnapshot;
-  /** Largest timestamp the sender knew for the Region (R-RMT-SNAP); used by generation `hlc` only. */
+  /** The largest timestamp that the sender knew for the Region (R-RMT-SNAP). Used only with hybrid clocks (generation `hlc`). */
   readonly maxTs: Ts;
   /** The GC safe point up to which the sender had collected old versions. */
   readonly gcSafePoint: Ts;

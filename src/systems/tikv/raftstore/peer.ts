@@ -24,9 +24,9 @@ export interface PendingTransfer {
   readonly toStore: StoreId;
   readonly operator: number;
   readonly untilUs: number;
-  /** The time of the last readiness check sent to the target (monotonic µs), or 0 before the first. */
+  /** The time at which the leader last sent the transfer target a pre-transfer request (monotonic µs), or 0 before the first. */
   readonly askedUs: number;
-  /** True if the target is ready, and the transfer waits for the in-memory locks to be written to the log. */
+  /** True if the transfer target has caught up, and the leader waits for its in-memory pessimistic locks to be written to the log. */
   readonly awaitsLocks?: boolean;
 }
 
@@ -64,7 +64,7 @@ export type ReadContinuation =
 export interface ApplyTask {
   readonly entries: readonly Entry[];
   readonly responses: readonly RaftMessage[];
-  /** Position of the next entry; the task is replaced as it advances. */
+  /** The position in `entries` of the next entry to apply. To advance it, the whole task is replaced. */
   readonly next: number;
 }
 
@@ -81,7 +81,10 @@ export interface SyncStatus {
   readonly term: number;
   readonly version: number;
   readonly synced: boolean;
-  /** In generation `hlc`: the number of refresh requests that the store had sent to PD when this term or version began. */
+  /**
+   * With hybrid clocks (generation `hlc`): the number of clock refresh requests that the store had sent to PD when this term or Region
+   * version began.
+   */
   readonly refreshes: number;
 }
 
@@ -105,7 +108,7 @@ export interface SentSnapshot {
   readonly term: number;
   /** The time at which the snapshot was fully sent (monotonic µs). Null while it is queued or being sent. */
   readonly sentUs: number | null;
-  /** True if an agent in the receiver's zone was asked to send the snapshot. The agent reports no progress. */
+  /** True if a forwarding follower (agent) in the receiver's zone was asked to send the snapshot. It reports no progress to the leader. */
   readonly delegated?: true;
 }
 
@@ -135,7 +138,7 @@ export class Peer {
   region: Region;
   readonly storage: MemoryStorage;
   committed = 0;
-  /** The time since which the next committed entry has waited to be applied. Only the frame reads it. */
+  /** The time since which the next committed entry has waited to be applied. Used only for display. */
   applyDueUs = 0;
   writes: readonly PendingWrite[] = SHARED_EMPTY_LIST;
   reads: readonly PendingRead[] = SHARED_EMPTY_LIST;
@@ -175,7 +178,7 @@ export class Peer {
   logBytes = 0;
   /** The number of times in a row that log compaction was postponed (`log-gc.ts`). */
   skippedLogGcs = 0;
-  /** The tag of this peer's work in a lane, by which a fault can stall that work. */
+  /** The tag that marks this peer's tasks in the store's worker queues, so that a fault can stall the tasks of one Region. */
   readonly tag: string;
   /** Up to this index, the leader broadcasts a new commit index immediately (`urgent.ts`). 0 if nothing is urgent. */
   urgentIndex = 0;
@@ -223,7 +226,10 @@ export class Peer {
   rollbackSinceUs = 0;
   /** The stores of peers that are not in this peer's membership, as it may not have applied their addition yet. */
   peerCache: Map<PeerId, StoreId> | null = null;
-  /** By store, the agent through which this leader last sent entries there. Only the trace needs it. */
+  /**
+   * By receiving store, the store of the follower (agent) through which this leader last sent entries there, or 0 if it sent them directly.
+   * Only the trace needs it.
+   */
   agents: Map<StoreId, StoreId> | null = null;
   /** The count of applied writes as of the last heartbeat to PD. */
   reportedWrites = 0;
@@ -233,9 +239,11 @@ export class Peer {
   leaderMissingUs: number | null = null;
   /** The read index request in flight that renews an idle leader's lease, or null. */
   renewal: { readonly context: string; readonly startedUs: number } | null = null;
-  /** The Region and the version of the zone table with which this leader last assigned zones in its Raft node. */
+  /** The Region metadata and zone table version from which this leader last gave its Raft node the members' zones, to detect a change. */
   zonesSent: { readonly region: Region; readonly zonesVersion: number } | null = null;
-  /** This peer's own zone table, used if the store does not keep one for all peers. Replaced, never changed in place. */
+  /**
+   * This peer's own table of the stores' zones, used if the store does not keep one for all its peers. Replaced, never changed in place.
+   */
   zones: ZoneTable | null = null;
   /** The time at which this peer last forwarded its leader's entries (monotonic µs), or 0 if it never has. */
   relayedUs = 0;

@@ -190,7 +190,7 @@ function sendRaftMessage(s: Store, peer: Peer, message: RaftMessage, ctx: ActorC
   const to = peer.storeOf(message.to);
   if (to === 0) return;
   if (message.type === 'MsgTimeoutNow') {
-    // The target may win at once, regardless of leases, so this leader's lease must end first.
+    // The transfer target may win its election at once, regardless of leases, so this leader's lease must end first.
     peer.leaseUntilUs = 0;
     peer.leaseSuspect = true;
     peer.leaseProposals = SHARED_EMPTY_LIST;
@@ -210,7 +210,7 @@ function sendRaftMessage(s: Store, peer: Peer, message: RaftMessage, ctx: ActorC
     });
   }
   const { region } = peer;
-  // A message that an agent forwards keeps the leader as its sender, so that the receiver replies to the leader.
+  // A message that a follower forwards for the leader keeps the leader as its sender, so that the receiver replies to the leader.
   const relayed = message.from !== peer.id;
   const fromStore = relayed ? peer.storeOf(message.from) : s.storeId;
   if (fromStore === 0) return;

@@ -70,15 +70,15 @@ export function proposeWrites(s: Store, peer: Peer, ctx: ActorContext): void {
 }
 
 /**
- * Assigns a write's timestamp in the raftstore, or returns null if it cannot. Generation `hlc` also takes a memory lock, so that this
- * store's resolved ts stays below the write until it is applied. A lock-free store takes no lock.
+ * Assigns a write's timestamp in the raftstore, or returns null if it cannot. With hybrid clocks (generation `hlc`) it also takes a memory
+ * lock, so that this store's resolved ts stays below the write until it is applied. A lock-free store takes no lock.
  */
 function stampAtPropose(s: Store, peer: Peer, write: PendingWrite, ctx: ActorContext): PendingWrite | null {
   // A transaction already has its timestamps from PD.
   if (write.command.type === 'txn') return write;
   const { version, request, pairs } = write.command;
   const region = peer.region.id;
-  // The peer may have been re-elected since the storage layer's check.
+  // Check again that the leader's timestamps are synced, since the peer may have been re-elected after the storage layer checked that.
   if (s.rules.syncGate && !peer.sync.synced) {
     failWrite(s, region, write, { type: 'MaxTimestampNotSynced' }, ctx);
     return null;
@@ -114,8 +114,8 @@ export function onProposalBatch(
 }
 
 /**
- * Yields the raw writes that a peer has proposed but not applied, each with the largest resolved ts that it allows. If timestamps are
- * assigned at the proposal, the first write has the smallest.
+ * Yields the raw writes that a peer has proposed but not applied, each with the largest resolved ts that the write allows. If timestamps
+ * are assigned at the proposal, the first write yielded has the smallest ts.
  */
 export function* unappliedWrites({ proposals, region }: Peer): Generator<KeyGuard, undefined> {
   for (const { write } of proposals) {
@@ -213,7 +213,7 @@ export function proposeAdmin(s: Store, peer: Peer, command: Command, ctx: ActorC
   if (command.type === 'prepare-merge') persistFirst(peer, index);
   if (command.type === 'split')
     peer.pendingRangeChanges = [...unappliedRangeChanges(peer), { index, why: 'split' }];
-  // Without R-LEASE-SUSPECT-EARLY, the lease lasts until the PrepareMerge is applied here (tikv#8056).
+  // With the rule R-LEASE-SUSPECT-EARLY off, the lease lasts until the PrepareMerge is applied here (tikv#8056).
   if (command.type === 'prepare-merge' && s.rules.leaseSuspectEarly)
     peer.pendingRangeChanges = [...unappliedRangeChanges(peer), { index, why: 'merge' }];
   s.touch(peer, ctx);

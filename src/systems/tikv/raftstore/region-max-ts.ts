@@ -42,7 +42,7 @@ export function maxTsFromLog(s: Store, peer: Peer, entries: readonly Entry[]): v
   }
 }
 
-/** Raises the Region's max ts to that of a snapshot. Without R-RMT-SNAP, the store's own hybrid clock is used instead. */
+/** Raises the Region's max ts to that of a snapshot. With the rule R-RMT-SNAP off, the store's own hybrid clock is used instead. */
 export function maxTsFromSnapshot(s: Store, peer: Peer, sent: Ts): void {
   const { clock } = s.timestamps;
   raiseMaxTs(peer, clock === null || s.rules.rmtSnap ? sent : clock.now, 'snapshot');

@@ -42,8 +42,8 @@ export function assignZones(s: Store, peer: Peer): void {
 }
 
 /**
- * Starts the log reads that Raft has requested, which queue in their own lane. Applied entries must be read from disk, except on a leader,
- * which keeps them in memory for lagging followers.
+ * Starts the log reads that Raft has requested, which run in their own worker queue. Applied entries must be read from disk, except on a
+ * leader, which keeps them in memory for lagging followers.
  */
 export function readLog(s: Store, peer: Peer, ctx: ActorContext): void {
   const { raft, storage, region } = peer;
@@ -69,7 +69,7 @@ export function onLogRead(s: Store, { region, peer: id, fetch }: LogRead, ctx: A
   s.touch(peer, ctx);
 }
 
-/** Records the stores of a broadcast's targets, because the agent may not have applied the change that added them. */
+/** Records the stores of the peers that this follower must forward a broadcast to. It may not have applied the change that added them. */
 export function learnTargets(peer: Peer, { message }: RegionRaftMessage, stores: readonly StoreId[]): void {
   message.responses.forEach(({ to }, i) => {
     if (peer.peerById(to) === null) (peer.peerCache ??= new Map()).set(to, stores[i] ?? 0);
@@ -94,7 +94,7 @@ export function onSending(
   );
   if (from === s.storeId) traceAgents(s, peer, message, to, ctx);
   if (message.type === 'MsgBroadcast' && head?.type === 'MsgSnap') {
-    // Count the snapshot as sent, whether or not the agent sends it. If it does not arrive, it is retried.
+    // A follower was asked to send this snapshot. Count it as sent, even if it never is. If it does not arrive, it is retried.
     peer.noteSnapshot(head.to, { term: head.term, sentUs: ctx.monotonicUs(), delegated: true });
   } else if (message.type === 'MsgBroadcastResp') s.meter.countAction('snapshot-refused');
   else if (message.type === 'MsgSnap' && from !== s.storeId) s.meter.countAction('snapshot');

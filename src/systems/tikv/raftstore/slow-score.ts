@@ -2,7 +2,7 @@
  * The number of Raft ticks between updates of the score. Disk latency is sampled at each tick; TiKV samples ten times a second, for 3 s.
  */
 const ROUND_TICKS = 3;
-/** The share of slow samples in a round at which the score doubles. A smaller share raises it proportionally. */
+/** The share of slow disk samples since the last update at which the score doubles. A smaller share raises the score proportionally. */
 const TOLERATED = 0.1;
 /** The number of ticks without a slow write in which the score falls from 100 to 1 (5 min). */
 const RECOVERY_TICKS = 300;
@@ -33,7 +33,10 @@ export class SlowScore {
     this.sinceUs = null;
   }
 
-  /** Takes a sample, in which a write of `limitUs` or longer counts as slow. Returns true if a round has ended with the maximum score. */
+  /**
+   * Samples the disk's latency: a write of `limitUs` or longer counts as slow. Every `ROUND_TICKS` ticks it also updates the score, and
+   * then returns true if the score is at its maximum.
+   */
   tick(nowUs: number, limitUs: number): boolean {
     const waitedUs = this.sinceUs === null ? 0 : nowUs - this.sinceUs;
     this.total++;

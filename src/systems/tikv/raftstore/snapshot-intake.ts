@@ -16,7 +16,10 @@ export interface SnapshotWrittenTimer {
 /** Snapshots below this size are not rate-limited, as they would wait a few milliseconds at most. */
 const PACED_FROM_BYTES = MIB;
 
-/** True if the message is withheld from Raft: a snapshot that must queue, or an append that would only cause a second snapshot. */
+/**
+ * Queues a received snapshot if the rate limit requires it. Returns true if the message is withheld from Raft: such a snapshot, or an
+ * append for a Region whose snapshot is queued, which would only cause a second snapshot.
+ */
 export function isHeldByReceiveQueue(s: Store, item: RegionRaftMessage, ctx: ActorContext): boolean {
   const { type, snapshot } = item.message;
   if (type === 'MsgApp') return s.receivingSnapshots.length > 0 && s.receivingSnapshots.includes(item.region);

@@ -54,7 +54,8 @@ export function admitSnapshot(s: Store, snapshot: Snapshot, regionId: number, ct
     ctx.sometimes('raft.snapshot-overlaps-peer', true, regionId);
     return false;
   }
-  // Until the snapshot is durable, a crash must leave both this peer and the overlapped ones intact (R-MERGE-ATOMIC-DESTROY).
+  // The overlapped peers are normally destroyed only once the snapshot is durable, so that a crash before then leaves them and the
+  // receiving peer intact. With the rule R-MERGE-ATOMIC-DESTROY off, they are destroyed now.
   if (!s.rules.mergeAtomicDestroy) destroyOverlapped(s, overlapping, ctx);
   return true;
 }
@@ -108,7 +109,10 @@ export function installSnapshot(s: Store, peer: Peer, snapshot: Snapshot, ctx: A
   s.replicaReads?.onSnapshot(peer, ctx);
 }
 
-/** Deletes the peer's data outside its new range. That data now belongs to other Regions, which bring it in their own snapshots. */
+/**
+ * Deletes the peer's data outside its new range. That data now belongs to other Regions, which bring it in their own snapshots. A part of
+ * the old range that overlaps another initialized peer on this store is skipped.
+ */
 function clearOutside(s: Store, before: Region, after: Region): void {
   if (before.peers.length === 0) return;
   const otherPeers = [...s.peers.values()].filter((p) => p.region.id !== after.id && p.initialized);

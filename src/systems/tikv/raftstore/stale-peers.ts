@@ -25,7 +25,7 @@ export function checkStale(s: Store, peer: Peer, ctx: ActorContext): void {
   const nowUs = ctx.monotonicUs();
   peer.leaderMissingUs ??= nowUs;
   const missingUs = nowUs - peer.leaderMissingUs;
-  // A learner gets only the later check, as in TiKV (`check_stale_state`).
+  // A learner still names its silent leader, so it waits for the longer `maxLeaderMissingUs`, as in TiKV (`check_stale_state`).
   if (missingUs < (peer.raft.lead === 0 ? abnormalLeaderMissingUs : maxLeaderMissingUs)) return;
   if (peer.asleep) wake(peer);
   askOthers(s, peer, ctx);
@@ -58,7 +58,7 @@ function askOthers(s: Store, peer: Peer, ctx: ActorContext): void {
       peer: peer.id,
       store: s.storeId,
       confVer: peer.region.epoch.confVer,
-      // As long as the target is on this store, it will absorb this peer itself.
+      // As long as the merge's target Region has a peer on this store, that peer will absorb this one, so no removal notice is needed.
       mergedElsewhere: target !== 0 && s.peers.get(target) === undefined,
     };
     ctx.send(s.processOf(other.storeId), question);
@@ -78,7 +78,8 @@ export function onCheckStalePeer(s: Store, message: CheckStalePeer, ctx: ActorCo
     else if (tombstone?.target !== undefined) sendGc(s, region, id, store, ctx, tombstone.target);
     return;
   }
-  // Only a peer that has applied the removal remembers it. Ids only increase, so a newer peer on that store proves the removal too.
+  // `removed` lists the asking peer only if this peer has applied its removal. Peer ids only increase, so a newer peer on the asker's store
+  // proves the removal too.
   const newer = peer.region.peers.some((p) => p.storeId === store && p.id > id);
   if (newer || peer.removed.some((gone) => gone.id === id)) sendGc(s, region, id, store, ctx);
 }

@@ -67,7 +67,7 @@ export interface StoreOptions {
   readonly sizes?: ReadonlyMap<RegionId, { readonly bytes: number; readonly keys: number }>;
   /** Process of every store of the cluster. */
   readonly storeProcesses: ReadonlyMap<StoreId, ProcessId>;
-  /** The first process that listened at this store's address. Absent if the address is new. */
+  /** If this store reuses the network address of an earlier store: the process that first had that address. Absent for a new address. */
   readonly address?: ProcessId | undefined;
   /** The store's labels other than its zone. */
   readonly labels?: Labels | undefined;
@@ -108,7 +108,7 @@ export interface WriteBatch {
   readonly writes: readonly RaftWrite[];
 }
 
-/** An applied batch that is reported to the observers only after its clients got their replies (without R-OBSERVE-BEFORE-ACK). */
+/** An applied batch that is reported to the observers only after its clients got their replies (with the rule R-OBSERVE-BEFORE-ACK off). */
 export interface LateObservation {
   readonly kind: 'observe';
   readonly region: RegionId;
@@ -190,13 +190,13 @@ export class Store {
   /** True if the connection to PD was lost, so this store must report its Regions to the next member that replies. */
   reportToPd = false;
   observers: RaftstoreObserver[] = [];
-  /** Completes the reads and writes that waited for a read index. Attached by the actor. */
+  /** Completes the reads and writes that waited for a read index. Set by `StoreActor`. */
   readServer: ReadServer | null = null;
-  /** Completes atomic commands after their writes. Attached by the actor. */
+  /** Completes atomic commands after their writes. Set by `StoreActor`. */
   atomicServer: AtomicServer | null = null;
-  /** Completes transactions' commands. Attached by the actor. */
+  /** Completes transactions' commands. Set by `StoreActor`. */
   txnServer: TxnServer | null = null;
-  /** The observer for follower and stale reads. Attached by the actor in a cluster with a `reads` workload. */
+  /** The observer for follower and stale reads. Set by `StoreActor` in a cluster with a `reads` workload. */
   replicaReads: ReplicaObserver | null = null;
   /** The Regions whose peers have work for the next poll, in the order in which they were marked. */
   dirty: readonly RegionId[] = SHARED_EMPTY_LIST;
@@ -251,7 +251,7 @@ export class Store {
   /** The store's recent replies to quorum requests, kept for display (`answers.ts`). */
   answers = new Map<string, QuorumReply>();
   applyQueued = 0;
-  /** The traffic sent to each other store. Kept across restarts, since the bill covers the whole run. */
+  /** The traffic sent to each other store. Kept across restarts, since the network cost is computed over the whole run. */
   meter = new Meter();
   /** The stores' zones, as last reported by PD. */
   zones = new ZoneTable();
@@ -390,7 +390,8 @@ export class Store {
     next.timestamps.promise(this.timestamps.promised);
     next.failedStores = this.failedStores;
     next.meter = this.meter;
-    // A granted vote may be lost in the crash. Refusals are kept, because one that was delivered is still shown with its reason.
+    // Of the replies recorded for display, keep only refusals: a delivered one is still shown with its reason, whereas a granted vote may
+    // be lost in the crash.
     for (const [key, answer] of this.answers) if (answer.refusal !== null) next.answers.set(key, answer);
     for (const [id, tombstone] of this.tombstones) next.tombstones.set(id, tombstone);
     for (const old of this.peers.values()) {
@@ -454,7 +455,7 @@ function raftSettingsOf({ config, rules, limits }: StoreOptions): Settings {
           },
     rules: { off: RAFT_RULES.filter(([id]) => !ruleOn(rules, id)).map(([, name]) => name) },
   });
-  // The Raft core reads only its settings, so rules that are switched during a run are bound to those settings.
+  // The Raft core reads only its settings, so bind their flags to the rules: switching a rule during a run then switches its flag.
   for (const [id, , flag] of RAFT_RULES) bindFlagsToMidRunSwitch(settings.rules, rules, { [flag]: id });
   if (raft.preVote) bindFlagsToMidRunSwitch(settings, rules, { preVote: 'R-PREVOTE' });
   if (raft.checkQuorum) bindFlagsToMidRunSwitch(settings, rules, { checkQuorum: 'R-CHECK-QUORUM' });

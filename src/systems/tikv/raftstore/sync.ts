@@ -44,7 +44,8 @@ export function onBecomeLeader(s: Store, peer: Peer, ctx: ActorContext): void {
   peer.load = null;
   peer.reportedUs = nowUs;
   advanceClockForLeader(s, peer, s.rules.rmtLeader, ctx);
-  // With `flushOn: 'candidate'`, the flush made as a candidate counts for the whole term, although it came too early (migration#196).
+  // With `flushOn: 'candidate'`, the new leader does not flush its timestamp cache again, although the flush that it made as a candidate
+  // came too early (migration#196).
   const flushesAsCandidate = s.options.config.causalTs.flushOn === 'candidate';
   requireFlush(s, peer, s.rules.flushLeader && !flushesAsCandidate, ctx);
 }
@@ -68,8 +69,8 @@ export function onCommitMergeApplied(s: Store, peer: Peer, ctx: ActorContext): v
 }
 
 /**
- * Starts a flush for the peer's current term and version. The peer counts as synced at once if the rule is off, if writes are configured
- * not to wait for the flush, and in generation `hlc`, which advances its clock instead.
+ * Starts a flush of the timestamp cache for the peer's current term and version. The peer counts as synced at once if `rule` is false, if
+ * writes are configured not to wait for the flush, or with hybrid clocks (generation `hlc`), where the clock is advanced instead.
  */
 function requireFlush(s: Store, peer: Peer, rule: boolean, ctx: ActorContext): void {
   const { term } = peer.raft;
@@ -96,7 +97,7 @@ export function onFlushed(s: Store, ready: TsReady, ctx: ActorContext): void {
   if (ready.waiter.type !== 'flush') return;
   const { region, term, version } = ready.waiter;
   const peer = s.peers.get(region);
-  // Compare-and-set: a newer term or version started its own flush.
+  // Ignore the flush of an earlier term or Region version: the newer one has started its own flush.
   if (peer === undefined || peer.sync.term !== term || peer.sync.version !== version || peer.sync.synced)
     return;
   if (ready.ts === null) {

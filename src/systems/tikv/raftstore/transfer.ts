@@ -143,7 +143,7 @@ export function onPreTransferResponse(s: Store, message: PreTransferResponse, ct
   s.touch(peer, ctx);
 }
 
-/** Resumes a transfer that waits for its locks, if the leader has now applied them. */
+/** Resumes a leader transfer that waits for the leader's in-memory pessimistic locks to go through the log, if they are now applied. */
 export function resumeTransfer(s: Store, peer: Peer, ctx: ActorContext): void {
   if (peer.transfer === null || peer.appliedIndex < peer.locksLoggedUntil) return;
   peer.transfer = { ...peer.transfer, askedUs: 0 };

@@ -20,8 +20,8 @@ import type { Peer } from './peer.ts';
 import type { Store } from './state.ts';
 
 /**
- * Handles PD's orders in an unsafe recovery (tikv: components/raftstore/src/store/unsafe_recovery.rs). A forced leader serves no requests.
- * It commits its log, with any splits, merges and membership changes in it, and then restores its Region's majority:
+ * Handles PD's commands in an unsafe recovery (tikv: components/raftstore/src/store/unsafe_recovery.rs). A forced leader serves no
+ * requests. It commits its log, with any splits, merges and membership changes in it, and then restores its Region's majority:
  *
  *     elected by all survivors ──▶ log applied ──▶ merge rolled back ──▶ joint state left ──▶ lost voters demoted ──▶ an ordinary leader
  */
@@ -73,8 +73,8 @@ export function tickForcedLeader(s: Store, peer: Peer, ctx: ActorContext): void 
     return;
   }
   if (hasQuorum(region, ({ storeId }) => !without.includes(storeId))) {
-    // Remove a learner whose store is alive but lacks the replica. The store may have destroyed that peer in the discarded history, and
-    // would then never recreate it.
+    // Remove a learner whose store is alive but lacks the replica. That store may have destroyed the peer because of log entries that the
+    // recovery discarded, and would then never recreate it.
     const orphan = region.peers.find(
       ({ storeId, role }) =>
         role === 'learner' && without.includes(storeId) && !s.failedStores.includes(storeId),

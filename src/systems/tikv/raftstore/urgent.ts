@@ -12,7 +12,7 @@ export function commitEagerly(peer: Peer): void {
   peer.raft.setSkipBcastCommit(false);
 }
 
-/** Stops broadcasting each commit, once the `committed` entries reach the last urgent index. */
+/** Stops broadcasting each new commit index at once, when the `committed` entries reach the last entry that needed it (`urgentIndex`). */
 export function commitLazily(peer: Peer, committed: readonly Entry[]): void {
   if (peer.urgentIndex === 0 || (committed.at(-1)?.index ?? 0) < peer.urgentIndex) return;
   peer.urgentIndex = 0;

@@ -20,7 +20,7 @@ interface Task {
   readonly from: ProcessId;
   readonly message: RawCas;
   readonly receivedUs: number;
-  /** The timestamp taken before the latch, which happens only without R-TS-IN-LATCH. Null otherwise. */
+  /** The timestamp taken before the key's latch, which happens only with the rule R-TS-IN-LATCH off. Null otherwise. */
   readonly early: Stamp | null;
   readonly previous: string | null;
   readonly dataTs: Ts;
@@ -113,7 +113,10 @@ export class AtomicCommands {
     else this.refuse(from, message, { type: 'TsoBatchUsedUp', reason: error }, ctx);
   }
 
-  /** Like `onBatch`, for a command that holds its latch. The value is compared again, since a plain write takes no latch. */
+  /**
+   * Retries or fails a compare-and-swap that waited for timestamps while holding its latch. The retry compares the value again, since a
+   * plain write takes no latch and may have changed it.
+   */
   onLatchedBatch(id: number, attempts: number, error: BusyReason | null, ctx: ActorContext): void {
     this.state.tasks.set(id, { ...this.task(id), attempts });
     if (error === null) this.run(id, ctx);

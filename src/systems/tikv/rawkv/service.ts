@@ -24,8 +24,8 @@ import { sampleRead } from '../raftstore/load-split.ts';
 import type { Store } from '../raftstore/state.ts';
 
 /**
- * The lane of the storage layer's worker, which stands for TiKV's scheduler pool. A timestamped write passes through it before the
- * raftstore proposes it, so stalling the lane holds writes that already have their timestamps.
+ * The work queue (lane) of the storage layer's worker, which stands for TiKV's scheduler pool. A timestamped write passes through it before
+ * the raftstore proposes it, so stalling this queue delays writes that already have their timestamps.
  */
 export const STORAGE_LANE = 'storage';
 
@@ -94,7 +94,10 @@ export class RawService {
     else this.refuseWrite(from, message, checked, ctx);
   }
 
-  /** Continues a write after the leadership check: checks the sync bit (S1), takes the timestamps (S2 to S4), and queues the write. */
+  /**
+   * Continues a write after the leadership check: checks that the leader's timestamps are synced (S1), takes the write's timestamps (S2 to
+   * S4), and queues the write.
+   */
   private stamp(
     peer: Peer,
     from: ProcessId,
@@ -124,8 +127,9 @@ export class RawService {
   }
 
   /**
-   * Takes a write's timestamps and memory lock (S2 to S4), or returns null if the cache is empty. In generation `hlc` and in a lock-free
-   * store, takes nothing: the raftstore assigns the timestamp.
+   * Takes a write's timestamps and memory lock (S2 to S4), or returns null if the timestamp cache is empty. With the rule R-LOCK-BEFORE-TS
+   * off, the lock is taken later, in `onStorageWork`. With hybrid clocks (generation `hlc`) and in a lock-free store, takes nothing: the
+   * raftstore assigns the timestamp.
    */
   takeStamp(peer: Peer, request: number, key: string, ctx: ActorContext): Stamp | null {
     const { s } = this;
@@ -317,10 +321,10 @@ export class RawService {
   ): Peer | RegionError {
     const peer = this.s.peers.get(region);
     if (peer === undefined || !peer.initialized) return { type: 'RegionNotFound', region };
-    // Without R-SYNC-GATE, a write gets its timestamp before the store has confirmed its leadership (tikv#13326).
+    // With the rule R-SYNC-GATE off, a write gets its timestamp before the store has confirmed its leadership (tikv#13326).
     if (!peer.isLeader && (pairs === null || this.s.rules.syncGate)) return notLeader(peer);
     if (peer.region.epoch.version !== epoch.version) return epochNotMatch(peer);
-    // Writes are rejected here too, because they begin with a read that determines the term.
+    // The source of a merge serves no reads. It rejects writes too, because a write begins with a read that determines the term.
     if (peer.mergeState !== null) return { type: 'ReadIndexNotReady' };
     const keys = pairs ?? [{ key }];
     const inside = keys.every((pair) => rangeContains(peer.region, encodeRawKey(pair.key)));

@@ -19,7 +19,7 @@ import type { TxnReads } from '../txn/reads.ts';
 
 /**
  * The context of a follower's MsgReadIndex and of its response (tikv: components/raftstore/src/store/read_queue.rs, ReadIndexContext). The
- * lock check removes `request`, and may add `locked`.
+ * check for memory locks removes `request`, and sets `locked` if a lock blocks the read.
  */
 interface ReadContext {
   readonly id: number;
@@ -28,7 +28,7 @@ interface ReadContext {
   readonly locked?: KeyError;
 }
 
-/** Bytes of read index messages for one reader between this store and another. */
+/** The bytes of read index messages between this store and another, caused by the reads of one client (`reader`). */
 export interface ReadIndexTraffic {
   readonly reader: ProcessId;
   readonly store: StoreId;
@@ -43,7 +43,9 @@ export interface ReadIndexTraffic {
  *        └─ applied up to there ─▶ read, as a leader would
  */
 export class FollowerReads {
-  /** The read index traffic by reader and store. Like all billed traffic, it is kept across crashes. */
+  /**
+   * The read index traffic by reading client and other store. Kept across crashes, like all traffic that counts towards the network cost.
+   */
   readonly traffic: Map<string, ReadIndexTraffic>;
 
   constructor(
@@ -115,7 +117,7 @@ export class FollowerReads {
     const { id, reader, locked } = JSON.parse(message.context) as ReadContext;
     const context = JSON.stringify({ id, reader } satisfies ReadContext);
     this.count(reader, from);
-    // The index is committed and of the leader's term, so commit it now. Otherwise the follower would wait for the next heartbeat.
+    // The read index is a committed entry of the leader's term, so advance this follower's commit index now, not at the next heartbeat.
     if (raft.role === 'follower' && term === raft.term && index > raft.committed)
       raft.appendCommitted(index, term, [], index);
     if (locked === undefined) {
@@ -132,8 +134,8 @@ export class FollowerReads {
   }
 
   /**
-   * Raises the max ts to the read's ts, so that no later async commit falls at or below it, and then checks for a memory lock. The locks
-   * that the reader may bypass are not known here.
+   * Raises the store's max ts to the read's ts, so that no later async commit falls at or below it, and then checks for a memory lock. The
+   * request does not say which locks the client may bypass, so none is bypassed.
    */
   private checked({ request, ...rest }: ReadContext): ReadContext {
     if (request === undefined) return rest;

@@ -10,9 +10,9 @@ import type { Store } from '../raftstore/state.ts';
 /** The safe-ts state of one replica. Immutable. */
 interface Progress {
   readonly peer: PeerId;
-  /** The pair that gave the replica its safe ts. */
+  /** The replica's current safe ts, with the log index that it required. */
   readonly safe: SafePair | null;
-  /** The pairs whose index the replica has not applied yet, in ascending order of ts. */
+  /** The safe timestamps whose log index the replica has not applied yet, in ascending order. */
   readonly waiting: readonly SafePair[];
 }
 
@@ -64,7 +64,7 @@ export class ReadProgress {
     if (!peer.initialized || pair.ts <= ((progress.waiting.at(-1) ?? progress.safe)?.ts ?? TS_ZERO)) return;
     const { id } = peer.region;
     let waiting = progress.waiting.filter(({ index }) => index < pair.index);
-    // Drop every second pair, so that a replica that is far behind still advances its safe ts while it catches up.
+    // When the list is full, drop every second safe ts from it, so that a replica that is far behind still advances while it catches up.
     if (ctx.reaches('read.waiting-pairs', waiting.length, id))
       waiting = waiting.filter((_, i) => i % 2 === 1);
     ctx.sometimes('read.safe-ts-waits-for-apply', pair.index > peer.appliedIndex, id);
@@ -73,8 +73,8 @@ export class ReadProgress {
   }
 
   /**
-   * Advances the safe ts to the newest pair whose index is applied. Ignores pairs from before a split or merge, as they cover another
-   * range.
+   * Advances the replica's safe ts to the newest waiting one whose log index is applied. Ignores those from before a split or merge, as
+   * they cover another range.
    */
   advance(peer: Peer, ctx: ActorContext): void {
     const progress = this.of(peer);

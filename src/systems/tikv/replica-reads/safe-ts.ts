@@ -33,7 +33,7 @@ interface TsoTimeout {
   readonly id: number;
 }
 
-/** The minimum time between a round and the next one that a reader requests (DEFAULT_CHECK_LEADER_TIMEOUT_DURATION). */
+/** The minimum time between a safe-ts round and the next one that a stale read triggers (DEFAULT_CHECK_LEADER_TIMEOUT_DURATION). */
 const ROUNDS_APART_US = 5 * US_PER_S;
 
 /**
@@ -47,7 +47,7 @@ export class SafeTsResolver {
   private readonly tracked = new Map<RegionId, Tracked>();
   /** The id of the call to PD in flight, or 0. The ids are negative, to distinguish them from those of the store's timestamp cache. */
   private tsoCallId: number;
-  /** True if the next round has been brought forward. */
+  /** True if a stale read has already caused the next safe-ts round to be scheduled early. */
   private isAdvancedEarly: boolean;
 
   constructor(
@@ -75,7 +75,7 @@ export class SafeTsResolver {
       if (command.type === 'txn') trackLocks(command.modifies, locks, ctx.monotonicUs());
   }
 
-  /** Brings the next round forward, because a stale read was well above a leader's safe ts. */
+  /** Schedules the next safe-ts round early, because a stale read's ts was well above a leader's safe ts. */
   advanceEarly(ctx: ActorContext): void {
     if (this.isAdvancedEarly || this.s.options.config.reads.advanceTsIntervalUs <= ROUNDS_APART_US) return;
     ctx.sometimes('read.round-brought-forward');
@@ -93,7 +93,7 @@ export class SafeTsResolver {
     } else this.publish(this.rounds.onTimeout(timer, ctx), ctx);
   }
 
-  /** Starts a round with PD's timestamp. Returns false if the response is for the store's timestamp cache instead. */
+  /** Starts a safe-ts round with PD's timestamp. Returns false if the response is for the store's timestamp cache instead. */
   onTso({ id, last, error }: TsoResponse, ctx: ActorContext): boolean {
     if (id >= 0) return false;
     if (id === this.tsoCallId) this.begin(error === null ? last : null, ctx);

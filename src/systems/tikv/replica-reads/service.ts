@@ -21,16 +21,16 @@ import type { ResolvedTsHoldReason } from '../../../model/words/held.ts';
 
 const REPORT: Timer = { kind: 'safe-ts.report' };
 
-/** A stale read that exceeds a leader's safe ts by more than this brings the next round forward. */
+/** If a stale read's ts exceeds a leader's safe ts by more than this, the next round that advances the safe ts is scheduled early. */
 const EARLY_ROUND_LAG_MS = 200;
 
-/** The part of a store that serves readers on any replica. */
+/** The part of a store that serves follower reads and stale reads, on any replica. */
 export class ReplicaReads implements ReplicaObserver {
   readonly followers: FollowerReads;
   private readonly progress: ReadProgress;
   private readonly resolver: SafeTsResolver;
 
-  /** `former` is the instance to copy, or the one from before a crash. */
+  /** `former` is the instance to copy, or the one from before a crash, of which only the traffic counts are kept. */
   constructor(
     private readonly s: Store,
     private readonly reads: TxnReads,
@@ -151,8 +151,8 @@ export class ReplicaReads implements ReplicaObserver {
   /* ---- reads ---------------------------------------------------------------------------------------- */
 
   /**
-   * Serves or rejects a stale read, without waking the Region. Above the safe ts, returns false on a leader with a lease, which then serves
-   * it as an ordinary read (tikv: components/raftstore/src/store/worker/read.rs).
+   * Serves or rejects a stale read, without waking a hibernating Region. Returns false if the read's ts is above the safe ts but this peer
+   * is a leader with a lease, which then serves an ordinary read (tikv: components/raftstore/src/store/worker/read.rs).
    */
   private onStaleRead(from: ProcessId, message: KvGet, ctx: ActorContext): boolean {
     const peer = checkRequest(this.s, message, [message.key], false);

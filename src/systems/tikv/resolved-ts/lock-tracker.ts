@@ -22,7 +22,10 @@ export interface TrackedLock {
  */
 export class LockTracker {
   private locks = new Map<string, TrackedLock>();
-  /** The changes since the snapshot, buffered until the tracker is prepared. A null `lock` means that the lock was released. */
+  /**
+   * The lock changes since the incremental scan's snapshot, buffered until the scan has read the existing locks. A null `lock` means that
+   * the lock was released.
+   */
   private buffered: { readonly key: string; readonly lock: TrackedLock | null }[] = [];
   private ready = false;
 

@@ -27,7 +27,7 @@ export interface RoundRules {
 export interface Round extends Candidate {
   readonly id: number;
   readonly startedUs: number;
-  /** Regions still to be confirmed, with the stores that agreed so far. */
+  /** The Regions whose leadership no quorum has confirmed yet, each with the stores that have confirmed it so far. */
   readonly open: ReadonlyMap<RegionId, readonly StoreId[]>;
   readonly confirmed: readonly RegionId[];
   /** The stores that were sent CheckLeader and have not replied. */
@@ -44,15 +44,18 @@ export interface RoundResult extends Candidate {
   readonly withoutTs: boolean;
 }
 
-/** A timestamp that may become the resolved ts. `heldBy` is the guard that lowered it, or null if no guard did. */
+/** A timestamp that may become the resolved ts. `heldBy` is the memory lock (key guard) that lowered it, or null if none did. */
 export interface Candidate {
   readonly candidate: Ts;
   readonly heldBy: KeyGuard | null;
-  /** In a lock-free store: the oldest write in flight of each Region that has one. It holds back only its own Region. */
+  /** In a store whose raw writes take no memory lock: each Region's oldest write in flight, if any. It holds back only its own Region. */
   readonly unapplied: readonly KeyGuard[];
 }
 
-/** Returns the candidate for a resolved ts: the store's newest timestamp `ts0`, or the oldest guard's timestamp if that is smaller. */
+/**
+ * Returns the candidate for a resolved ts: the store's newest timestamp `ts0`, or the oldest memory lock's ts if that is smaller. Also
+ * raises the store's max ts to `ts0`, and passes `ts0` to `recordResolvedTs`.
+ */
 export function chooseCandidate(
   s: Store,
   ts0: Ts,

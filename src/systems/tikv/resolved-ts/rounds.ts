@@ -22,7 +22,9 @@ const NO_ROUND: RoundResult = {
   withoutTs: false,
 };
 
-/** The result of a round: the candidate is the resolved ts of these Regions, except where `unapplied` has an older write in flight. */
+/**
+ * The result of a resolved-ts round: `candidate` is the resolved ts of `regions`, except where `unapplied` has an older write in flight.
+ */
 export interface Resolved extends Pick<Candidate, 'candidate' | 'unapplied'> {
   readonly regions: readonly RegionId[];
 }
@@ -45,7 +47,7 @@ export interface RoundWaits {
   readonly silent: readonly StoreId[];
 }
 
-/** The component that runs the rounds. Its name is the prefix of their timer kinds. */
+/** The component that runs the resolved-ts rounds. Its name is the prefix of the kinds of their timers. */
 type Owner = 'cdc' | 'safe-ts';
 
 /** Fires when the next round is due. It is stale if another round has started since the one at `lastDueUs`. */
@@ -59,7 +61,7 @@ interface RoundTimeout {
   readonly id: number;
 }
 
-/** The first round id of each owner. Both get their replies in the same kind of message, so their ids must not overlap. */
+/** The first round id of CDC and of the safe-ts resolver. Both get CheckLeader responses, so their round ids must not overlap. */
 const FIRST_ID = { cdc: 1, 'safe-ts': 1_000_000_001 };
 
 /**
@@ -149,8 +151,8 @@ export class Rounds {
   }
 
   /**
-   * Returns the state of a Region that lacks a quorum. Until the open round has had time for its replies, returns that of the previous
-   * round.
+   * Returns since when no quorum has confirmed a Region's leader, and which stores agreed or stayed silent. Until the open round has had
+   * time for its replies, returns the result of the previous round.
    */
   missingQuorumOf(region: RegionId, nowUs: number): MissingQuorum | undefined {
     const { open } = this;
@@ -182,7 +184,9 @@ export class Rounds {
     return this.isOver(this.open) ? this.finish(ctx) : null;
   }
 
-  /** True if the round can end. Without R-EARLY-QUORUM one unresponsive store delays all Regions until the timeout (tikv#15567). */
+  /**
+   * True if the round can end. With the rule R-EARLY-QUORUM off, one unresponsive store delays all Regions until the timeout (tikv#15567).
+   */
   private isOver(round: Round): boolean {
     return round.awaited.length === 0 || (this.rules.earlyQuorum && round.open.size === 0);
   }

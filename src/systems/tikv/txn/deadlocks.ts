@@ -10,8 +10,8 @@ import type { KvDetect, KvDetectResponse, WaitFor } from './msg.ts';
 const BYTES = 48;
 
 /**
- * The time for which the detector keeps a wait, as a multiple of `lockWaitUs`. It outlasts the wait's timeout because the client retries
- * only after two round trips. Otherwise two waiters that alternate at the store would never be seen together.
+ * The time for which the deadlock detector keeps a wait, as a multiple of `lockWaitUs`. It must outlast the wait's timeout, because the
+ * client needs two round trips to retry. Otherwise two deadlocked transactions that wait at alternating times would never be seen together.
  */
 const WAIT_TTL_FACTOR = 3;
 

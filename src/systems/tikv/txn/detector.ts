@@ -4,7 +4,8 @@ import type { WaitFor } from './msg.ts';
 /** The cluster's wait-for graph, kept by the leader of the first Region (tikv: src/server/lock_manager/deadlock.rs). */
 export class Detector {
   /**
-   * By waiter, the lock holders that it waits for, each with the wait's expiry time. The inner maps are replaced, never changed in place.
+   * By waiting transaction, the transactions whose locks it waits for, each with the wait's expiry time. Transactions are identified by
+   * their start ts. The inner maps are replaced, never changed in place.
    */
   private waitForGraph = new Map<Ts, ReadonlyMap<Ts, number>>();
 

@@ -9,7 +9,7 @@ import type { RegionError } from '../msg.ts';
 
 interface KvRequest extends Message {
   readonly request: number;
-  /** Identifies the call within the request, and its attempt. The response echoes it. */
+  /** Identifies this TiKV request and its attempt among those of the client's operation (`request`). The response echoes it. */
   readonly call: number;
   readonly region: RegionId;
   readonly epoch: RegionEpoch;
@@ -120,7 +120,7 @@ export interface Mutation {
   readonly op: 'put' | 'delete' | 'insert' | 'lock';
   readonly key: string;
   readonly value: string | null;
-  /** For a key locked by a fair request: the for-update ts that its lock must have. */
+  /** For a key locked with fair locking: the for-update ts that its lock must have. */
   readonly lockTs?: Ts | undefined;
 }
 
@@ -172,7 +172,9 @@ export interface KvPessimisticLock extends KvRequest {
 export interface KvPessimisticLockResponse extends KvResponse {
   readonly kind: 'kv.pessimistic-lock-response';
   readonly values: readonly (string | null)[];
-  /** For a fair request: the lock's for-update ts, as of which the value was read. A value above the request's own signals a conflict. */
+  /**
+   * With fair locking: the lock's for-update ts, as of which the value was read. If it is above the request's, there was a write conflict.
+   */
   readonly lockTs?: Ts;
 }
 

@@ -46,7 +46,7 @@ export type TxnRules = RuleFlags<typeof TXN_RULES>;
 /** A command that names its keys. */
 export type KeyCommand = Exclude<TxnCommandMessage, KvPrepareFlashback | KvFlashback>;
 
-/** A key that a prewrite may write. */
+/** A key that has passed a prewrite's checks, with the lock and value to write. */
 interface Admitted extends KeyLock {
   readonly value: string | null;
   /** True if the key holds the transaction's pessimistic lock. */
@@ -81,7 +81,8 @@ export class Actions {
   private isAmended = false;
 
   /**
-   * An instance runs one command. Records at or below `safePoint` may have been collected. `inMemory` has the leader's pessimistic locks.
+   * An instance runs one command. Records at or below `safePoint` may have been garbage-collected. `inMemory` has the pessimistic locks
+   * that the leader keeps only in memory.
    */
   constructor(
     engine: KvEngine,
@@ -187,7 +188,8 @@ export class Actions {
       return { error: { type: 'PessimisticLockNotFound', key: mutation.key } };
     if (ownLock === null) {
       const outcome = outcomeOf(this.engine, key, startTs);
-      // The transaction committed in one phase, or another client resolved its async commit. A newer lock must not make it look failed.
+      // A repeated prewrite may find its transaction committed, in one phase or by a client that resolved its async commit. Check that
+      // first, so that another transaction's newer lock does not make the prewrite fail.
       if (outcome.type === 'committed') return outcome;
       const newest = seekWrite(this.engine, key, TS_MAX);
       const isRolledBack = outcome.type === 'rolled-back';
@@ -212,7 +214,10 @@ export class Actions {
     return { key, lock, value: mutation.value, wasLocked: ownLock !== null };
   }
 
-  /** True if the fair lock that the client knows of was lost, and a delayed copy of its request has locked a newer version. */
+  /**
+   * True if the key's pessimistic lock is not the one that the client was granted with fair locking: that one was lost, and a delayed
+   * duplicate of the lock request has locked a newer version.
+   */
   private isLockReacquired(own: Lock | null, { lockTs }: Mutation): boolean {
     return this.rules.sameLock && own !== null && lockTs !== undefined && lockTs !== own.forUpdateTs;
   }
@@ -304,8 +309,9 @@ export class Actions {
   private writeCommit(key: string, lock: Lock, commitTs: Ts, isPicked: boolean): void {
     const { type, startTs, shortValue, source } = lock;
     assert(type !== 'pessimistic', 'a pessimistic lock has nothing to commit');
-    // A commit ts that a store has picked can be the start ts of a transaction that was rolled back meanwhile, whose record is
-    // overwritten here (tikv: src/storage/txn/actions/commit.rs, which finds such timestamps in the lock).
+    // A commit ts that a store has picked can equal the start ts of another transaction that was rolled back meanwhile. This commit then
+    // overwrites that rollback record, so mark the overlap (tikv: src/storage/txn/actions/commit.rs, which finds such timestamps in the
+    // lock).
     const overlappedRollback = isPicked && outcomeOf(this.engine, key, commitTs).type === 'rolled-back';
     const record = { type, startTs, shortValue, source, overlappedRollback };
     this.put('write', versionKey(key, commitTs), encodeWrite(record));
@@ -360,7 +366,7 @@ export class Actions {
   private writeRollbackRecord(key: string, startTs: Ts): void {
     if (!this.rules.rollbackRecord) return;
     const commit = seekWrite(this.engine, key, startTs);
-    // An asynchronous commit may have got this very ts as its commit ts: its record must not be lost.
+    // Another transaction's async commit may have a commit ts equal to `startTs`. Mark its record instead of overwriting it.
     if (commit !== null && commit.commitTs === startTs && commit.write.startTs !== startTs) {
       this.put(
         'write',
@@ -420,7 +426,7 @@ export class Actions {
     for (const userKey of message.keys) {
       const key = encodeRawKey(userKey);
       const lock = this.lockOf(key);
-      // The key is not prewritten, and must never be.
+      // A key with only a pessimistic lock is not prewritten. Drop that lock and roll the key back, so that it never can be.
       if (lock?.startTs === startTs && lock.type === 'pessimistic') this.dropLock(key, lock);
       else if (lock?.startTs === startTs) {
         locked++;

@@ -37,7 +37,7 @@ export function acquire(
       lockTs = admitted;
       acquired.push({ key, lock: pessimisticLock(message, lockTs) });
     } else if (heldLock.startTs !== startTs) return refusal(keyIsLocked(key, heldLock));
-    // The response to an earlier attempt may have been lost, so its conflict is reported again.
+    // A repeated request finds its own lock. Return that lock's ts again, since the response that reported a conflict may have been lost.
     else if (isFair) lockTs = heldLock.forUpdateTs ?? lockTs;
     values.push(readAt(engine, key, lockTs)?.value ?? null);
   }

@@ -146,7 +146,7 @@ export class TxnService implements TxnServer, WaiterHost {
   onReadReady(peer: Peer, id: number, ctx: ActorContext): void {
     const task = this.tasks.get(id);
     if (task === undefined) return;
-    // The Region may have changed while the command waited for its index.
+    // The Region may have changed while the command waited for its read index.
     const checked = checkRequest(this.s, task.message, keysOf(task.message));
     if ('type' in checked) this.finish(id, checked, ctx);
     else this.process(id, peer, ctx);
@@ -157,7 +157,7 @@ export class TxnService implements TxnServer, WaiterHost {
     const task = this.tasks.get(id);
     if (task === undefined) return;
     const { message } = task;
-    // A commit ts that the store picks must be above this leader's max ts, which is not known before the flush.
+    // A commit ts that the store picks must be above every read that a former leader served, so the new leader must first sync its max ts.
     if (
       message.kind === 'kv.prewrite' &&
       picksCommitTs(message) &&
@@ -255,7 +255,7 @@ export class TxnService implements TxnServer, WaiterHost {
       else this.answer(task, result, kept, ctx);
     }
     const released = result === null || this.waiters.size === 0 ? [] : releasedBy(result);
-    // A fair waiter takes over the latch too, so that no request in the latch's queue gets the lock before it.
+    // A waiter that uses fair locking takes over the key's latch too, so that no request queued for that latch gets the lock before it.
     const freed = released.filter((key) => !this.waiters.handOver(key, ctx));
     // Find all new latch holders before running any. A task that ends at once starts its own successors, which must not start twice.
     const owners = this.latches

@@ -75,7 +75,7 @@ export class Waiters {
     this.report('kv.detect', waiter, ctx);
   }
 
-  /** Hands a released key to its oldest waiter if that is a fair request, which then runs again. Returns true if so. */
+  /** Hands a released key to its oldest waiter if that waiter uses fair locking, and runs its request again. Returns true if it did. */
   handOver(key: string, ctx: ActorContext): boolean {
     const [oldest] = this.queuedAt(new Set([key]));
     if (oldest?.[1].message.isFair !== true) return false;
@@ -105,7 +105,7 @@ export class Waiters {
     for (const [id, before] of this.queuedAt(new Set([lock.key]))) {
       if (!this.waiting.has(id) || before.lock.startTs === lock.startTs) continue;
       if (before.message.startTs === lock.startTs) {
-        // A repeated request must not wait for its own transaction.
+        // The new lock holder is this waiter's own transaction, which sent the request twice. Wake the waiter, or it would wait for itself.
         this.onTimer({ kind: 'txn.wake', waiter: id }, ctx);
         continue;
       }

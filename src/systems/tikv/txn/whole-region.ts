@@ -23,7 +23,8 @@ export function withKeysOfRegion(
     if (decodeLock(bytes).startTs === startTs) lockedKeys.push(key);
     return true;
   });
-  // With few locks, only the named keys are resolved. In TiKV the lock carries this count, and the client makes the decision.
+  // If the transaction has few locks in the Region, resolve only the keys that the request names. In TiKV the lock carries the number of
+  // keys, and the client makes this decision.
   if (message.kind === 'kv.resolve-lock' && lockedKeys.length < RESOLVE_LITE_KEYS) return message;
   return { ...message, keys: [...new Set([...message.keys, ...lockedKeys.sort().map(decodeRawKey)])] };
 }
