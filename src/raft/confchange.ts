@@ -125,7 +125,10 @@ function votersChanged(before: readonly PeerId[], after: readonly PeerId[]): num
   return removedCount + after.filter((id) => !before.includes(id)).length;
 }
 
-/** A configuration being edited, change by change. Order matters: `v2 l2` and `l2 v2` end differently. */
+/**
+ * A configuration being edited, change by change. Order matters: adding a peer as voter and then as learner leaves a learner, and the
+ * reverse order leaves a voter.
+ */
 class Edit {
   incoming: readonly PeerId[];
   outgoing: readonly PeerId[];
@@ -199,7 +202,7 @@ class Edit {
     this.incoming = withoutId(this.incoming, id);
     this.learners = withoutId(this.learners, id);
     this.learnersNext = withoutId(this.learnersNext, id);
-    // If a later step of this change adds the peer again, `isMember` is false by then, so its progress starts from scratch.
+    // If the same membership change adds the peer again later, `isMember` is false by then, so the peer's progress starts from scratch.
   }
 }
 

@@ -18,9 +18,12 @@ export type RuleId =
   | 'joint-commit-both-halves'
   /** A voter refuses a candidate whose log is behind its own (paper §5.4.1). */
   | 'vote-log-check'
-  /** After a rejected append, the leader skips all its entries with a term above the hint's, instead of one entry per probe. */
+  /**
+   * After a rejected append, the leader skips all its entries with a term above that of the follower's rejection hint, instead of going
+   * back one entry per probe.
+   */
   | 'leader-backtracking'
-  /** In its rejection hint, a follower skips all its entries with a term above the rejected one. */
+  /** In its rejection hint, a follower skips all its entries with a term above the rejected append's previous log term. */
   | 'follower-backtracking'
   /** A safe read waits until a quorum has confirmed the leader. */
   | 'read-quorum'
@@ -30,9 +33,9 @@ export type RuleId =
   | 'read-context-unique'
   /** A leader sends snapshots only to peers that were recently active. */
   | 'snapshot-if-active'
-  /** An agent of follower replication acknowledges only for itself, not for its targets. */
+  /** A follower that forwards the leader's entries (agent) acknowledges only for itself, not for the peers that it forwards to. */
   | 'relay-own-ack'
-  /** An agent of follower replication forwards nothing for a leader whose term has ended. */
+  /** A follower that forwards the leader's entries (agent) forwards nothing once that leader's term has ended. */
   | 'relay-term';
 
 /** Every rule, in the order of {@link RuleId}. */
@@ -52,7 +55,7 @@ export const RULE_IDS: readonly RuleId[] = [
   'relay-term',
 ];
 
-/** The rules as booleans, for the hot path. */
+/** For each {@link RuleId}, whether the rule is on. These are plain booleans, because the hot path reads them. */
 export interface Rules {
   readonly commitOwnTerm: boolean;
   readonly voteAfterPersist: boolean;
@@ -88,7 +91,7 @@ export interface PeerConfig {
 
 /** A peer's configuration with settings that are already resolved, so that many peers can share them. */
 export interface ResolvedConfig extends PeerConfig {
-  /** The result of {@link resolveConfig}. */
+  /** The settings with every default filled in, as {@link resolveConfig} returns them. */
   readonly settings: Settings;
 }
 

@@ -29,7 +29,7 @@ export interface LogFetch {
   readonly high: number;
   /** The limit on encoded bytes. One entry is always read. */
   readonly maxBytes: number;
-  /** On an agent, the append that will forward the entries on the leader's behalf. Absent if the leader itself fetches. */
+  /** Set if a follower fetches the entries to forward them for the leader: the append that will carry them. Absent on the leader. */
   readonly relay?: Message;
 }
 
@@ -61,7 +61,7 @@ export class Raft {
   prevCommit = 0;
   prevLead: PeerId = NONE;
   prevRole: Role = 'follower';
-  /** Confirmed reads for the next Ready. Like the two message lists, it is null when empty, which is usual on an idle peer. */
+  /** Confirmed reads for the next Ready. Like `msgs` and `msgsAfterAppend`, it is null when empty, which is usual on an idle peer. */
   readStates: ReadState[] | null = null;
   /** Messages that may be sent at once. */
   msgs: Message[] | null = null;
@@ -75,7 +75,7 @@ export class Raft {
   randomizedElectionTimeout = 0;
   /** The target of the leader transfer in progress, or `NONE`. */
   leadTransferee: PeerId = NONE;
-  /** The newest membership change is at or below this index. No other may be proposed until this index is applied. */
+  /** An upper bound on the log index of the newest membership change. No further change may be proposed until this index is applied. */
   pendingConfIndex = 0;
   /** Payload bytes proposed in this term and not yet applied. */
   uncommittedSize = 0;
@@ -91,7 +91,10 @@ export class Raft {
   pendingReads: readonly Message[] = SHARED_EMPTY_LIST;
   /** Fetches of cold entries that the application has yet to start. */
   fetches: readonly LogFetch[] = SHARED_EMPTY_LIST;
-  /** The leader's requests to send other peers a snapshot. They wait here until a snapshot is available (`relay-snapshots.ts`). */
+  /**
+   * The leader's requests that this follower send a snapshot to another peer. They wait here until a snapshot is available
+   * (`relay-snapshots.ts`).
+   */
   snapshotRequests: readonly Message[] = SHARED_EMPTY_LIST;
   rng: Rng;
 
@@ -198,7 +201,8 @@ export class Raft {
     this.trk.survivors = null;
     this.lead = lead;
     this.role = 'follower';
-    // A limit that this peer set as leader must be reset before the next Ready takes committed entries.
+    // As leader, this peer may have changed how many unpersisted entries it may apply. Restore the configured limit before the next Ready
+    // takes committed entries.
     this.log.maxUnpersisted = this.settings.maxApplyUnpersisted;
     this.sink?.('info', `${hex(this.id)} became follower at term ${this.term}`);
   }

@@ -98,7 +98,7 @@ export function becomeLeader(r: Raft): void {
     pr.becomeReplicate();
     pr.recentActive = true;
   }
-  // Any membership change in the log may be unapplied: allow the next only after everything up to here is applied.
+  // The log may hold an unapplied membership change, so allow a new change only after the whole current log is applied.
   r.pendingConfIndex = r.log.lastIndex;
   const accepted = appendProposals(r, [makeEntry(0, 0, 'normal', null, null)]);
   assert(accepted, 'the empty entry of a new leader was refused');
@@ -184,7 +184,7 @@ export function onVoteResponse(r: Raft, m: Message): void {
       broadcastAppend(r);
     }
   } else if (tally.result === 'lost') {
-    // This peer keeps its term. If the rejection had a higher one, `step` would already have made the peer a follower.
+    // This peer lost the election and keeps its term. A rejection with a higher term would already have made it a follower in `step`.
     r.becomeFollower(r.term, NONE);
   }
   learnCommit(r, m);

@@ -130,7 +130,10 @@ export function onAppend(r: Raft, m: Message): boolean {
   return false;
 }
 
-/** Handles a `MsgBroadcast` on an agent: appends and forwards its entries. One without entries asks for what the agent already has. */
+/**
+ * Handles a `MsgBroadcast`, which asks this follower to append the leader's entries and forward them to other peers. One without entries
+ * requests entries that are already in a follower's log, or a snapshot.
+ */
 export function onBroadcast(r: Raft, m: Message): void {
   if (m.entries.length === 0) onRequest(r, m);
   else relay(r, m, onAppend(r, m));

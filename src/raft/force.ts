@@ -5,7 +5,7 @@ import { NONE, type PeerId } from './types.ts';
 
 /**
  * Campaigns without a majority, for unsafe recovery. The survivors replace the quorum: all of them must vote, and an entry is committed
- * when all of them have it. The candidate may be a learner. Entries that only the other peers had lose Raft's guarantees.
+ * when all of them have it. The candidate may be a learner. Entries that no survivor has may be lost, even if they were committed.
  */
 export function forceCampaign(r: Raft, survivors: readonly PeerId[]): void {
   r.becomeFollower(r.term, NONE);

@@ -4,7 +4,7 @@ import type { Settings } from './config.ts';
 /** The limits on appends in flight: their number, and their payload bytes (`Infinity` for no limit). */
 export type InflightLimits = Pick<Settings, 'maxInflightMsgs' | 'maxInflightBytes'>;
 
-/** The ring's initial contents, with room for one append. A full ring doubles. */
+/** The initial ring buffer of appends in flight, with room for one append's last index and bytes. The buffer doubles when it is full. */
 const ONE_SLOT = [0, 0];
 const NO_SLOTS: number[] = [];
 
@@ -15,7 +15,7 @@ const NO_SLOTS: number[] = [];
 export class Inflights {
   private used = 0;
   private usedBytes = 0;
-  /** Last index of the newest append. Usually it is the only one in flight, and the ring stays untouched. */
+  /** The last index of the newest append. It is kept outside the ring buffer, because usually only one append is in flight. */
   private newest = 0;
   private newestBytes = 0;
   /** A ring buffer of the earlier appends in flight, with two numbers for each: its last index and its bytes. */

@@ -126,7 +126,10 @@ function onRejectedAppend(r: Raft, m: Message, pr: Progress): void {
   catchUp(r, m.from);
 }
 
-/** Sends the next append to a peer that is behind. In the relay mode `forward`, a neighbour of the peer may be asked to send it. */
+/**
+ * Sends the next append to a peer that is behind. Under follower replication in `forward` mode, another peer in its zone may be asked to
+ * send the append instead.
+ */
 function catchUp(r: Raft, id: PeerId): void {
   const queued = r.msgs === null ? 0 : r.msgs.length;
   sendAppend(r, id);
@@ -161,14 +164,14 @@ function onAcceptedAppend(r: Raft, m: Message, pr: Progress): void {
     releasePendingReads(r);
     broadcastCommit(r);
   } else if (other && !r.skipBcastCommit && pr.canBumpCommit(r.log.committed)) {
-    // This follower may have been paused when the commit index last moved. It need not wait for a heartbeat to learn of that.
+    // This follower may have been paused when the commit index last moved. Send it the commit index now, not with the next heartbeat.
     sendAppend(r, m.from);
   }
   if (!other) return;
   const relays = r.settings.relay?.mode === 'forward';
   const queued = relays && r.msgs !== null ? r.msgs.length : 0;
   while (maybeSendAppend(r, m.from, false)) {
-    // One acknowledgement can free many slots, so keep sending until the window is full or the follower has everything.
+    // One acknowledgement can cover many appends, so keep sending until the inflight window is full or the follower has everything.
   }
   if (relays) shareCatchUp(r, queued, m.from);
   maybeFinishTransfer(r, m.from, pr);
@@ -182,7 +185,7 @@ function onHeartbeatResponse(r: Raft, m: Message, pr: Progress): void {
   pr.recentActive = true;
   pr.paused = false;
   if (m.commit > pr.committed) pr.committed = m.commit;
-  // With a full window this append is empty. If the follower accepts it the window is freed, and if not, probing begins.
+  // If the inflight window is full, the append sent here is empty. Accepting it frees the window, and rejecting it starts probing.
   if (pr.match < r.log.lastIndex || pr.state === 'probe') {
     if (!checkTargetAfterHeartbeat(r, pr, m.context)) catchUp(r, m.from);
   }
@@ -198,7 +201,8 @@ function onSnapshotStatus(r: Raft, m: Message, pr: Progress): void {
     `${hex(r.id)} snapshot ${m.reject ? 'failed' : 'succeeded'}, resumed sending replication messages to ` +
       `${hex(m.from)} [${describeProgress(pr)}]`,
   );
-  // After a success the follower's own acknowledgement is about to arrive. After a failure the next heartbeat paces the retry.
+  // Pause appends. If the snapshot arrived, the follower's acknowledgement will soon resume them. If not, the retry waits for the next
+  // heartbeat response.
   pr.paused = true;
 }
 

@@ -23,7 +23,10 @@ export class RaftLog {
   maxUnpersisted: number;
   /** The encoded bytes that are being applied now. */
   private applyingSize = 0;
-  /** True if the size limit is reached or cut the last batch short. No more entries are returned until some are confirmed as applied. */
+  /**
+   * True if `maxApplyingSize` is reached, or cut the last batch of committed entries short. No more committed entries are returned until
+   * some are confirmed as applied.
+   */
   private applyingPaused = false;
 
   constructor(storage: MemoryStorage, maxApplyingSize: number, maxUnpersisted: number, sink: LogSink | null) {
@@ -106,7 +109,7 @@ export class RaftLog {
 
   /**
    * Returns the last entry at or below `index` whose term is at most `term`. No later entry up to `index` can match a log that has `term`
-   * at `index`. A returned term of 0 means that the search left the log.
+   * at `index`. A returned term of 0 means that the search reached an index outside the log, whose term is unknown.
    */
   findConflictByTerm(index: number, term: number): { readonly index: number; readonly term: number } {
     for (let position = index; position > 0; position--) {

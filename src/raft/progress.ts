@@ -8,23 +8,27 @@ export type ProgressState = 'probe' | 'replicate' | 'snapshot';
 export interface RelayProgress {
   /** The peer that was last asked to forward entries to the follower, or 0 if the leader sent them directly. */
   readonly agent: number;
-  /** True if the follower was the last agent of its zone. Kept only under the `sticky` policy. */
+  /** True if the follower was last chosen to forward entries within its zone (agent). Kept only under the agent policy `sticky`. */
   readonly isLastAgent: boolean;
-  /** True if the follower missed entries that its agent was to forward. For now the leader sends them directly. */
+  /** True if the follower missed entries that another peer was to forward. Until the next quorum check, the leader sends to it directly. */
   readonly missed: boolean;
   /**
-   * The follower's match index when a neighbour was last asked to catch it up, or −1. While it is unchanged, no neighbour is asked again.
+   * The follower's match index when the leader last asked another peer in its zone to catch it up, or −1. The leader does not ask again
+   * until the match index has changed.
    */
   readonly catchUpMatch: number;
   /** True if the follower was active in the interval before the last quorum check. */
   readonly wasActive: boolean;
-  /** The last index sent to the follower, directly or through an agent, as of the last heartbeat without a read context. */
+  /**
+   * The last index that had been sent to the follower, directly or forwarded, when the leader last sent a heartbeat that was not for a
+   * read.
+   */
   readonly lastSentAtHeartbeat: number;
   /** The last index sent to the follower, as of the leader's last tick. */
   readonly sentAtTick: number;
-  /** The last index sent to the follower, as of the tick before the last. An agent has had a whole tick to forward it. */
+  /** The last index sent to the follower, as of the tick before the last. The forwarding peer has had a whole tick to pass that entry on. */
   readonly overdue: number;
-  /** The index that the leader last checked on the follower with an empty append, or −1. */
+  /** The index for which the leader last sent an empty append, to check that forwarded entries reached the follower, or −1. */
   readonly checkedIndex: number;
 }
 
@@ -139,8 +143,8 @@ export class Progress {
   }
 
   /**
-   * Records that the follower rejected the append after `rejected` to request a snapshot at or above `index`. Returns false if the request
-   * is stale, or a snapshot is already in flight.
+   * Records the follower's request for a snapshot at or above `index`. The request came as a rejection of the append after index
+   * `rejected`. Returns false if the request is stale, or a snapshot is already in flight.
    */
   requestSnapshot(rejected: number, index: number): boolean {
     if (this.state === 'snapshot' || (this.state === 'replicate' && rejected < this.match)) return false;

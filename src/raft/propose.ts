@@ -24,8 +24,8 @@ export function leaderPropose(r: Raft, m: Message): ProposeResult {
 }
 
 /**
- * Replaces each invalid membership change with an empty entry, so that the proposal still succeeds. A change is invalid if another is not
- * yet applied, or if it does not fit the state of the joint configuration.
+ * Replaces each invalid membership change with an empty entry, so that the proposal still succeeds. A change is invalid while an earlier
+ * one is not yet applied. In a joint configuration only leaving it is valid, and outside one leaving is invalid.
  */
 function checkConfChanges(r: Raft, entries: readonly Entry[]): readonly Entry[] {
   let checked: Entry[] | null = null;

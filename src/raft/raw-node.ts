@@ -43,7 +43,7 @@ export interface CloneOverrides {
   readonly logger?: LogSink | null;
 }
 
-/** The members of a peer's state that the application may use. */
+/** The fields and methods of {@link Raft} that the application may use. */
 type PublicMember =
   | 'id'
   | 'role'
@@ -289,7 +289,10 @@ class Node extends Raft {
     if (pr !== undefined) pr.zone = zone;
   }
 
-  /** Returns why this leader sends entries to `id` directly, or null if `id` is an agent or is served by one. */
+  /**
+   * Returns why this leader sends entries to `id` directly. Returns null if `id` forwards entries within its zone, or receives forwarded
+   * ones.
+   */
   whyDirect(id: PeerId): DirectReason | null {
     return whyDirect(this, id);
   }
@@ -316,12 +319,15 @@ class Node extends Raft {
     onEntriesFetched(this, to, entries);
   }
 
-  /** Reports the end of a log fetch that this peer started as an agent, to forward the entries. */
+  /** Reports the end of a log fetch that this follower started in order to forward the entries on the leader's behalf. */
   relayFetched(fetch: LogFetch): void {
     onRelayRead(this, fetch);
   }
 
-  /** Reports that the application has created the requested snapshot. It is sent to any peers for which the leader asked this one. */
+  /**
+   * Reports that the application has created the requested snapshot. If the leader asked this peer to send a snapshot to other peers, it
+   * does so now.
+   */
   snapshotMade(): void {
     sendRequestedSnapshots(this);
   }

@@ -30,7 +30,10 @@ export class ReadOnly {
     return this.newest;
   }
 
-  /** Restarts the numbering if no read waits. Late responses can then confirm new reads (rule `read-context-unique` off). */
+  /**
+   * Restarts the numbering of reads if no read waits, so that late heartbeat responses can wrongly confirm new reads. Used only with the
+   * rule `read-context-unique` off.
+   */
   reuse(): void {
     if (this.pending.length > 0) return;
     this.newest = 0;

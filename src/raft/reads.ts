@@ -13,8 +13,8 @@ export function leaderReadIndex(r: Raft, m: Message): void {
   if (r.settings.singletonReadsAtOnce && r.trk.hasOneVoter()) {
     answer(r, m, r.log.committed);
   } else if (r.settings.rules.readOwnTerm && !r.committedInTerm()) {
-    // The leader does not know the latest commit index yet. That holds for a group of one too: its commit index may have been lost in a
-    // restart, or was known to a removed leader only (found by fuzzing).
+    // Before its term's first commit, the leader may not know the latest commit index. That holds even for a sole voter: the commit index
+    // may have been lost in a restart, or have been known only to a leader that was removed (found by fuzzing).
     if (!r.settings.dropEarlyReads) r.pendingReads = appendedTo(r.pendingReads, m);
   } else if (r.trk.hasOneVoter() && r.trk.config.incoming[0] === r.id) {
     answer(r, m, r.log.committed);
@@ -43,7 +43,7 @@ export function releasePendingReads(r: Raft): void {
   for (const m of waiting) leaderReadIndex(r, m);
 }
 
-/** Handles the context of a heartbeat response, which confirms that read and all earlier ones. */
+/** Handles a heartbeat response whose context is the number of a read. The sender thereby confirms that read and all earlier ones. */
 export function onReadAck(r: Raft, m: Message): void {
   if (m.context === '' || r.settings.readOnly !== 'safe' || r.readOnly === null) return;
   r.readOnly.ack(m.from, Number(m.context));

@@ -46,7 +46,7 @@ export class PendingAdvance {
   responses: readonly Message[] = SHARED_EMPTY_LIST;
   /** The peer's term when the Ready was taken. */
   term = 0;
-  /** The last index of the write, or 0 if it has no entries. */
+  /** The index of the last entry that the Ready asked to persist, or 0 if it had no entries to persist. */
   index = 0;
   /** The term of the entry at `index`. */
   logTerm = 0;
@@ -214,7 +214,7 @@ function withAppendWork(
     m.commit = hardState.commit;
   }
   m.snapshot = snapshot;
-  // The leader's acknowledgement to itself goes before the `MsgStorageAppendResp`, which drops the entries from memory.
+  // `MsgStorageAppendResp` drops the entries from memory, so it comes last, after the leader's acknowledgement of its own write.
   if (r.log.unstable.entries.length > 0 || snapshot !== null) {
     m.responses =
       responses.length === 0 ? [appendResponse(r, snapshot)] : [...responses, appendResponse(r, snapshot)];

@@ -7,8 +7,8 @@ import { NONE, type Message, type PeerId } from './types.ts';
 /** The agent's side of follower replication: forwarding the leader's entries to other peers in its zone (`relay.ts`). */
 
 /**
- * Handles a `MsgBroadcast` without entries. In `pull` mode, the target passes it to the peer named in `vote`. That peer, or any other
- * receiver, sends the requested snapshot or entries.
+ * Handles a `MsgBroadcast` without entries, which asks a follower to send another peer entries or a snapshot of its own. In `pull` mode,
+ * the peer that needs the entries receives the request first, and passes it on to the follower named in `m.vote`.
  */
 export function onRequest(r: Raft, m: Message): void {
   if (m.vote !== NONE && m.vote !== r.id) r.sendNow({ ...m, to: m.vote, vote: NONE });
@@ -17,9 +17,9 @@ export function onRequest(r: Raft, m: Message): void {
 }
 
 /**
- * Forwards the entries of the broadcast `m` from the agent's own log, on the leader's behalf. `isAppended` is true if that log matches the
- * leader's up to the end of `m`. If the agent cannot supply a target's entries, it sends an empty append. A target that rejects it responds
- * to the leader, which then serves it directly.
+ * Forwards the entries of the broadcast `m` from this follower's own log, on the leader's behalf. `isAppended` is true if that log matches
+ * the leader's up to the end of `m`. A receiver whose entries this follower cannot supply gets an empty append. If the receiver rejects
+ * that, its response goes to the leader, which then sends the entries directly.
  */
 export function relay(r: Raft, m: Message, isAppended: boolean): void {
   const { log, settings } = r;
@@ -27,7 +27,7 @@ export function relay(r: Raft, m: Message, isAppended: boolean): void {
   // Forward only up to the end of `m`. Beyond that, this log may still have entries of a deposed leader.
   const end = endOf(m);
   for (const head of m.responses) {
-    // In `ranges` mode the header has no term. The agent's log supplies it, provided that the log matches the leader's.
+    // In `ranges` mode the leader omits the previous entry's term. This follower's log supplies it, if that log matches the leader's.
     const isRange = head.logTerm === 0 && head.index > 0;
     const logTerm = isRange && isAppended ? log.termOrZero(head.index) : head.logTerm;
     if (isRange && logTerm === 0) continue;
@@ -70,7 +70,7 @@ export function onRelayRead(r: Raft, { low, high, maxBytes, relay: waiting }: Lo
   r.sendNow({ ...waiting, term: r.term, entries: log.slice(low, end, maxBytes) });
 }
 
-/** Acknowledges on behalf of a target. This is the faulty behaviour without the rule `relay-own-ack`. */
+/** Wrongly acknowledges forwarded entries in the name of their receiver, `target`. Used only with the rule `relay-own-ack` off. */
 function ackForTarget(r: Raft, target: PeerId, m: Message, end: number): void {
   const ack = r.draft('MsgAppResp', m.from);
   ack.from = target;

@@ -46,13 +46,16 @@ function sourceOf(r: Raft, to: PeerId, { zone }: Progress, from: SnapshotSource)
   return sameZonePeers.reduce((best, id) => (best === NONE || matchOf(id) > matchOf(best) ? id : best), NONE);
 }
 
-/** Queues the leader's request to send another peer a snapshot, which may have to be created first. */
+/** Queues the leader's request that this follower send another peer a snapshot, and serves it at once if a snapshot is available. */
 export function queueSnapshotRequest(r: Raft, request: Message): void {
   r.snapshotRequests = [...r.snapshotRequests, request];
   sendRequestedSnapshots(r);
 }
 
-/** Sends the requested snapshots that are available now, or rejects those that would not help. Requests of older terms are dropped. */
+/**
+ * Serves the leader's queued requests to send other peers a snapshot. A request waits until a snapshot is available, is rejected if that
+ * snapshot would not help the receiver, and is dropped if it is of an older term.
+ */
 export function sendRequestedSnapshots(r: Raft): void {
   const { snapshotRequests } = r;
   if (snapshotRequests.length === 0) return;

@@ -42,7 +42,10 @@ export interface RelaySettings {
   readonly agent: AgentPolicy;
   /** The time to forward entries: at once (`append`), or once they are on the agent's disk (`fsync`), as raft-rs orders messages. */
   readonly after: 'append' | 'fsync';
-  /** The message that an agent sends its targets after it has rejected the entries itself: an empty append, or nothing. */
+  /**
+   * What a forwarding follower (agent) sends the other peers of its zone after it has rejected the leader's entries: an empty append, or
+   * nothing.
+   */
   readonly onReject: 'empty-append' | 'abort';
   /** How a target is served after it missed forwarded entries: through an agent `again`, or `direct`ly until the next quorum check. */
   readonly afterMiss: 'again' | 'direct';
@@ -80,7 +83,7 @@ export function whyDirect(r: Raft, id: PeerId): DirectReason | null {
   return agents === 0 ? 'no-agent' : null;
 }
 
-/** Returns why a peer cannot share a broadcast with the other peers of its zone, or null if it can. */
+/** Returns why a peer's entries cannot travel in the one `MsgBroadcast` that the leader sends to its zone, or null if they can. */
 function whyNotShared(r: Raft, pr: Progress | undefined): DirectReason | null {
   const ownZone = r.trk.get(r.id)?.zone ?? 0;
   if (pr === undefined || ownZone === 0 || pr.zone === 0) return 'zone-unknown';
@@ -114,19 +117,26 @@ export function updateRelay(pr: Progress, changes: Partial<RelayProgress>): void
   pr.relay = { ...(pr.relay ?? INITIAL_RELAY_PROGRESS), ...changes };
 }
 
-/** At a quorum check, remembers whether the peer was active, so that it can remain an agent, and clears `missed`. */
+/**
+ * At a quorum check, remembers whether the peer was active, so that it stays eligible to forward entries. Also clears `missed`, so that it
+ * can receive forwarded entries again.
+ */
 export function onQuorumCheck(pr: Progress): void {
   updateRelay(pr, { wasActive: pr.recentActive, missed: false });
 }
 
-/** Records the last index sent before a heartbeat without a read context. The heartbeat's response triggers a check for that index. */
+/**
+ * Records the last index sent to the peer before a heartbeat that is not for a read. When the peer responds, the leader checks that the
+ * forwarded entries up to that index have arrived.
+ */
 export function onHeartbeatSent(pr: Progress): void {
   updateRelay(pr, { lastSentAtHeartbeat: pr.next - 1 });
 }
 
 /**
- * On a leader's tick, marks the entries sent before the previous tick as overdue. An agent that forwards after its fsync can take longer
- * than any round trip, so only this timer distinguishes delay from loss. In that mode the leader checks at once, without a heartbeat.
+ * On a leader's tick, marks the entries sent before the previous tick as overdue. A follower that forwards only after its fsync can take
+ * longer than any round trip, so only this timer distinguishes delay from loss. With that setting, the leader checks here that the overdue
+ * entries have arrived, without waiting for a heartbeat response.
  */
 export function tickTargets(r: Raft, settings: RelaySettings): void {
   for (const pr of r.trk.progress) {
@@ -155,7 +165,7 @@ export function mergeByZone(r: Raft, from: number, settings: RelaySettings): voi
     if (agentAppend === undefined) continue;
     if (settings.agent === 'sticky') keepAgent(r, zone, agent);
     const end = endOf(agentAppend);
-    // A peer whose append ends after the agent's is served directly.
+    // The forwarding follower (agent) gets entries only up to `end`, so the leader sends an append that ends later directly.
     const targets = group.filter((m) => m !== agentAppend && endOf(m) <= end);
     if (targets.length === 0) continue;
     for (const { to } of targets) updateRelay(r.trk.get(to) as Progress, { agent: agentAppend.to });
@@ -173,7 +183,10 @@ export function mergeByZone(r: Raft, from: number, settings: RelaySettings): voi
   }
 }
 
-/** Groups by zone the appends from position `from` on that an agent could forward. Also clears each receiver's agent. */
+/**
+ * Groups by zone the appends in `msgs`, from position `from` on, that a follower could forward. Also resets `relay.agent` of each receiver,
+ * so that it counts as served directly.
+ */
 function appendsByZone(r: Raft, msgs: readonly Message[], from: number, own: number): Map<number, Message[]> {
   const zones = new Map<number, Message[]>();
   for (let i = from; i < msgs.length; i++) {
@@ -208,7 +221,7 @@ export function shareCatchUp(r: Raft, from: number, id: PeerId): void {
   }
 }
 
-/** Returns the first eligible agent in the zone of `pr`, other than `pr`, that will have the entries up to `end`, or `NONE`. */
+/** Returns the first other peer in the zone of `pr` that may forward entries and will have them up to `end`, or `NONE`. */
 function neighbourWith(r: Raft, pr: Progress, end: number): PeerId {
   for (const other of r.trk.progress)
     if (other.id !== pr.id && other.zone === pr.zone && mayRelay(other) && willHave(other, end))
@@ -227,8 +240,8 @@ function willHave(pr: Progress, index: number): boolean {
 }
 
 /**
- * Builds a `MsgBroadcast` without entries, which asks a peer to send the entries of `append` from its own log. If `holder` is set, the
- * receiver is the target, and passes the request to `holder`.
+ * Builds a `MsgBroadcast` without entries, which asks a follower to send the entries of `append` from its own log. If `holder` is set, `to`
+ * is the peer that needs the entries, and it passes the request on to `holder`.
  */
 function requestOf(r: Raft, append: Message, to: PeerId, holder: PeerId): Message {
   const m = r.draft('MsgBroadcast', to);
@@ -289,9 +302,10 @@ function broadcastOf(r: Raft, agentAppend: Message, targets: readonly Message[],
 }
 
 /**
- * Handles a target's response to the heartbeat with `context`, by checking for entries that should have arrived. A check for entries still
- * in flight would overtake them and be rejected. An agent that forwards at once has had a round trip for everything sent before that
- * heartbeat. Read heartbeats overlap, so their responses do not prove this. Returns false if the target needs a normal append.
+ * Handles a heartbeat response from a peer that receives forwarded entries: checks with an empty append that they arrived. A check for
+ * entries still in flight would overtake them and be rejected. If forwarding is immediate, everything sent before the heartbeat has had a
+ * round trip to arrive. That is not so for heartbeats with a read `context`, which overlap. For those, and if forwarding waits for the
+ * fsync, only overdue entries are checked. Returns false if the peer needs a normal append.
  */
 export function checkTargetAfterHeartbeat(r: Raft, pr: Progress, context: string): boolean {
   if (pr.relay === null) return false;
@@ -300,7 +314,8 @@ export function checkTargetAfterHeartbeat(r: Raft, pr: Progress, context: string
 }
 
 /**
- * Checks with an empty append that a target has `index`, unless it has acknowledged it. Returns false if the target needs a normal append.
+ * Sends an empty append to check that forwarded entries up to `index` have reached the peer, unless the peer has acknowledged them. Returns
+ * false if the peer needs a normal append.
  */
 function checkTarget(r: Raft, pr: Progress, index: number): boolean {
   if (!hasAgent(pr) || pr.state !== 'replicate') return false;
@@ -317,7 +332,10 @@ function checkTarget(r: Raft, pr: Progress, index: number): boolean {
   return true;
 }
 
-/** Handles a target's rejection of the append after `index`. If that append was the leader's check, the target missed forwarded entries. */
+/**
+ * Handles a peer's rejection of the append after `index`. If the leader sent that append to check that forwarded entries had arrived,
+ * records that the peer missed them.
+ */
 export function noticeMiss(r: Raft, pr: Progress, index: number): void {
   if (!hasAgent(pr) || index !== pr.relay?.checkedIndex) return;
   updateRelay(pr, { agent: 0, missed: r.settings.relay?.afterMiss === 'direct' });

@@ -215,8 +215,8 @@ export function appendProposals(r: Raft, proposals: readonly Entry[]): boolean {
 }
 
 /**
- * Charges `proposals` to the quota of uncommitted bytes. Returns false only if the quota is partly used and they do not fit. So one large
- * proposal is always accepted, and so are empty ones (a new leader's entry, or leaving a joint configuration).
+ * Charges `proposals` to the quota of uncommitted bytes, or returns false if they do not fit. A proposal of any size is accepted while the
+ * quota is unused, and empty ones always are (a new leader's entry, or leaving a joint configuration).
  */
 function reserveUncommitted(r: Raft, proposals: readonly Entry[]): boolean {
   const bytes = payloadsSize(proposals);

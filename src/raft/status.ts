@@ -30,7 +30,10 @@ export interface ProgressStatus {
   readonly zone: number;
   /** The peer that forwards the leader's entries to the member, or 0 if the leader sends them directly. */
   readonly agent: number;
-  /** The reason for sending to the member directly. Null if the member is an agent or is served by one, or if follower replication is off. */
+  /**
+   * The reason that the leader sends entries to the member directly. Null if the member forwards entries or receives forwarded ones, or if
+   * follower replication is off.
+   */
   readonly direct: DirectReason | null;
   /** The highest commit index that the member has reported; 0 unless `responsesCarryCommit`. */
   readonly committed: number;
@@ -68,7 +71,7 @@ export interface Status {
   readonly lastIndex: number;
   /** The target of the leader transfer in progress, or 0. */
   readonly leadTransferee: PeerId;
-  /** The newest membership change is at or below this index. */
+  /** An upper bound on the log index of the newest membership change. No further change may be proposed until this index is applied. */
   readonly pendingConfIndex: number;
   /** Payload bytes proposed in this term and not applied. */
   readonly uncommittedSize: number;

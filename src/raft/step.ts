@@ -77,8 +77,8 @@ function onLowerTerm(r: Raft, m: Message): void {
     case 'MsgApp':
     case 'MsgBroadcast':
       if (r.settings.checkQuorum || r.settings.preVote) {
-        // The stale leader ignores this peer's vote requests, and this peer ignores its appends. Send it the higher term to end the
-        // deadlock.
+        // The stale leader ignores this peer's vote requests, and this peer ignores the leader's appends. To end the deadlock, respond with
+        // this peer's higher term, which makes the leader step down.
         r.send(r.draft('MsgAppResp', m.from));
         return;
       }

@@ -40,7 +40,7 @@ export class MemoryStorage {
   private commit = 0;
   private snap: Snapshot = EMPTY_SNAPSHOT;
   private members: ConfState = EMPTY_CONF_STATE;
-  /** True if a new snapshot is created for each send, so that it is as recent as possible. A store works this way. */
+  /** True if a new snapshot is created for each send, so that it is as recent as possible. The simulated TiKV stores work this way. */
   snapshotsOnDemand = false;
   private snapFresh = false;
   private snapWanted = false;
@@ -75,8 +75,9 @@ export class MemoryStorage {
   }
 
   /**
-   * Returns a snapshot for a peer that lags too far or requested one at or above `atLeast`, or null if none is available now. With {@link
-   * snapshotsOnDemand}, a null result makes {@link takeSnapshotWanted} return true.
+   * Returns a snapshot to send to another peer, or null if none is available now. With {@link snapshotsOnDemand}, each snapshot is returned
+   * only once, and only if its index is at least `atLeast`. A null result then asks the application for a new one
+   * ({@link takeSnapshotWanted}).
    */
   snapshot(atLeast: number): Snapshot | null {
     if (!this.snapshotsOnDemand) return this.snap;
@@ -186,8 +187,8 @@ export class MemoryStorage {
   }
 
   /**
-   * Records a snapshot of the state machine as of `index`, to be sent to peers that lag too far. `term` is that of the entry, for an
-   * application whose state machine may be ahead of the log.
+   * Records a snapshot of the state machine as of `index`, to be sent to peers that lag too far. `term` is the term of the entry at
+   * `index`. The caller must pass it if the state machine may be ahead of the log.
    */
   createSnapshot(
     index: number,

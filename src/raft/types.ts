@@ -188,11 +188,14 @@ export interface Message {
   readonly reject: boolean;
   /** On a rejected append, the index at which the follower suggests the next probe. */
   readonly rejectHint: number;
-  /** A vote request's transfer marker, the read number on a heartbeat or its response, or the caller's read context. */
+  /**
+   * On a vote request, the marker of a leader transfer. On a heartbeat or its response, the number of the newest read to confirm. On a read
+   * index request or its response, the `ctx` given to `readIndex`.
+   */
   readonly context: string;
   /**
    * On MsgStorageAppend and MsgStorageApply, the messages to send when the work is done. On MsgBroadcast, appends without entries or a
-   * snapshot message without its snapshot, for the agent to complete and forward. On MsgBroadcastResp, those that it could not complete.
+   * MsgSnap without its snapshot, for the receiving follower to fill in and forward. On MsgBroadcastResp, those that it could not fill in.
    */
   readonly responses: readonly Message[];
   /** On vote messages that carry the commit index, the term of the entry at `commit` (raft-rs). */

@@ -6,7 +6,7 @@ import type { FuzzPeer } from './world.ts';
 /** The most messages in flight. Beyond this, the oldest are dropped. */
 const NETWORK_MAX = 200;
 
-/** The peers of a history, the network between them, and the oracle that observes both. */
+/** The peers of one fuzzed run (history), the network between them, and the oracle that checks both for violations. */
 export class FuzzCluster {
   readonly rng: Rng;
   readonly oracle: Oracle;
@@ -16,9 +16,9 @@ export class FuzzCluster {
   /** Each peer's side of the partition, by peer id. Only peers on the same side can communicate. */
   private groups: number[] = [];
   private proposals = 0;
-  /** The number of messages that agents forwarded. */
+  /** The number of messages that followers forwarded on the leader's behalf. */
   relayed = 0;
-  /** The agent that forwarded a message. Partitions apply to the agent, not to the sender named in the message. */
+  /** By forwarded message, the follower that forwarded it. Partitions apply to that follower, not to the sender named in the message. */
   private readonly agents = new WeakMap<Message, PeerId>();
   /** The random stream for zone assignments. Null without follower replication. */
   private zoneRng: Rng | null = null;
@@ -85,7 +85,10 @@ export class FuzzCluster {
     for (const m of messages) this.deliver(m);
   }
 
-  /** Starts a read on the peer. Its context is the highest commit index so far, which the read index must reach. */
+  /**
+   * Starts a read on the peer. The read's context records the highest commit index so far, so that the oracle can check that the read index
+   * is at least as high.
+   */
   read(peer: FuzzPeer): void {
     peer.raw.readIndex(String(this.oracle.maxCommitted));
   }

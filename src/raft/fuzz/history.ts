@@ -18,7 +18,7 @@ import { PROFILES, WEIGHTS, weightedActions, type Action, type Profile } from '.
 import { FuzzCluster } from './cluster.ts';
 import { BASE, FuzzPeer, type FuzzSettings } from './world.ts';
 
-/** The options of one random history. */
+/** The options of one history: a seeded run of random actions and faults on a Raft group. */
 export interface HistoryOptions {
   /** The number of random actions before all faults are healed. */
   readonly actions: number;
@@ -40,7 +40,7 @@ export const DEFAULT_HISTORY: HistoryOptions = {
   profile: 'random',
 };
 
-/** The result of one history. */
+/** The result of one fuzzed run (history): the property that it violated, if any, and counts of what happened in it. */
 export interface HistoryReport {
   readonly seed: number;
   readonly broken: Property | null;
@@ -50,7 +50,7 @@ export interface HistoryReport {
   readonly confChanges: number;
   readonly snapshots: number;
   readonly reads: number;
-  /** The number of messages that agents forwarded. */
+  /** The number of messages that followers forwarded on the leader's behalf. */
   readonly relayed: number;
 }
 
@@ -88,7 +88,7 @@ class History {
   private readonly oracle: Oracle;
   private readonly cluster: FuzzCluster;
   private readonly votesCarryCommit: boolean;
-  /** True if agents may have to fetch entries from disk before they forward them. */
+  /** True if a follower that forwards the leader's entries may have to fetch them from disk first. */
   private readonly fetchesAsync: boolean;
   private confChanges = 0;
   private reads = 0;
@@ -145,7 +145,10 @@ class History {
     };
   }
 
-  /** Draws the settings of follower replication from a separate stream, so that histories without it do not depend on these draws. */
+  /**
+   * Draws the settings of follower replication. They have their own random stream, so that these draws do not alter runs without follower
+   * replication.
+   */
   private relaySettings(): { relay: RelaySettings | null; asyncLogFetch: boolean } {
     const rng = this.rng.fork('relays');
     const on = this.options.relays === 'random' ? rng.chance(1, 2) : this.options.relays;

@@ -15,8 +15,9 @@ export function reportLostSnapshots(leader: FuzzPeer): void {
 }
 
 /**
- * True if the voters that stay are not a majority of the current voters. They may never learn that the change is committed: they would need
- * votes from removed peers, whose logs can be longer and who cannot lead. Votes that carry the commit index solve this (raft-rs).
+ * True if the voters that stay are not a majority of the current voters. Those that stay may never learn that the change is committed: to
+ * elect a leader they would need votes from removed peers, whose logs can be longer and who cannot lead. Vote messages that carry the
+ * commit index solve this (raft-rs).
  */
 export function removesMajority(leader: FuzzPeer, changes: readonly ConfChangeSingle[]): boolean {
   const { incoming } = leader.raw.config;

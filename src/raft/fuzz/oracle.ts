@@ -76,7 +76,10 @@ export class Oracle {
   private search: Search | null = null;
   /** The index of the group's initial snapshot. Only later entries can be compared. */
   private readonly base: number;
-  /** A member counts as inactive after this many leader ticks without a message. If null, it does so only until its first message. */
+  /**
+   * A member counts as inactive once the leader has not heard from it for more than this many ticks. If null, only members that the leader
+   * has never heard from in its term are inactive.
+   */
   private readonly silentTicks: number | null;
   /** Highest index known to be committed anywhere. */
   maxCommitted: number;
@@ -222,8 +225,8 @@ export class Oracle {
   }
 
   /**
-   * Starts counting the probes of `leader`, which no fault may disturb from now on. Both sides skip whole terms, so the leader needs no
-   * more probes than there are terms in the two logs.
+   * Starts counting the probes with which `leader` finds where the log of `follower` matches its own. The caller must inject no faults
+   * meanwhile. Both peers skip whole terms, so the leader needs no more probes than there are terms in the two logs.
    */
   countProbes(leader: RawNode, follower: RawNode): void {
     this.search = {
@@ -235,7 +238,7 @@ export class Oracle {
     };
   }
 
-  /** Stops counting probes, so that faults are allowed again. */
+  /** Stops counting the leader's probes of a follower's log, so that the caller may inject faults again. */
   endProbes(): void {
     this.search = null;
   }
@@ -269,7 +272,7 @@ export class Oracle {
     )
       return;
     const lastMessageTick = leaderTerms.lastMessageTick.get(m.to);
-    // A transfer resets the leader's timer, which delays the quorum check that would mark the peer inactive.
+    // A leader transfer resets the leader's election timer, which delays the quorum check that would mark the peer inactive.
     const silent = leaderTerms.ticks - Math.max(lastMessageTick ?? 0, leaderTerms.transferAt);
     if (lastMessageTick === undefined || (this.silentTicks !== null && silent > this.silentTicks)) {
       throw new PropertyViolation(

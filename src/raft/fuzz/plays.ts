@@ -32,7 +32,10 @@ function elect(stage: FuzzCluster, candidate: FuzzPeer, voters: readonly FuzzPee
   return false;
 }
 
-/** Runs one round of an election. Leaders do no work in it, so a new leader has sent nothing when the round ends. */
+/**
+ * Lets the non-leaders do their pending work, then delivers some messages. Leaders are skipped, so a newly elected leader has sent nothing
+ * when this returns.
+ */
 function stepElection(stage: FuzzCluster): void {
   for (let i = 0; i < 3 * stage.peers.length; i++) {
     const peer = stage.peers[i % stage.peers.length] as FuzzPeer;
@@ -41,7 +44,7 @@ function stepElection(stage: FuzzCluster): void {
   for (let i = 0; i < 8; i++) stage.deliverOne();
 }
 
-/** Makes `candidate` campaign among `voters`. Unlike {@link elect}, it does not change the network. */
+/** Makes `candidate` campaign after `voters` have forgotten their leader. Unlike {@link elect}, it does not partition the network. */
 function campaignAmong(stage: FuzzCluster, candidate: FuzzPeer, voters: readonly FuzzPeer[]): void {
   for (let attempt = 0; attempt < 2 && candidate.raw.role !== 'leader'; attempt++) {
     for (const voter of voters) voter.raw.forgetLeader();
@@ -202,7 +205,7 @@ export function playJointCut(stage: FuzzCluster, votesCarryCommit: boolean): boo
   stage.observe(leader);
   for (let i = 0; i < 400 && leader.raw.config.outgoing.length === 0; i++) stage.randomSteps(1);
   if (leader.raw.role !== 'leader') return true;
-  // The leader's side has all added voters, and sometimes one more of the old voters.
+  // The leader's side of the partition has the leader, all added voters, and sometimes one other old voter.
   const keptVoterId = rng.chance(1, 4) ? old[rng.below(old.length)] : leader.id;
   const side = (id: number) => (id !== leader.id && id !== keptVoterId && old.includes(id) ? 1 : 0);
   stage.split((peer) => side(peer.id));
@@ -223,8 +226,8 @@ export function playJointCut(stage: FuzzCluster, votesCarryCommit: boolean): boo
 }
 
 /**
- * Delays an agent's disk read until its leader has been replaced and the logs have diverged. If the agent then forwarded the entries, the
- * target would take them for the new leader's.
+ * Delays the disk read of a follower that is to forward entries (agent), until the leader has been replaced and the logs have diverged. If
+ * the agent then forwarded the entries, their receiver would take them for the new leader's.
  */
 export function playLateRelay(stage: FuzzCluster): void {
   const { rng } = stage;
@@ -239,7 +242,7 @@ export function playLateRelay(stage: FuzzCluster): void {
     stage.exchange();
   }
   const { term } = old.raw;
-  // Only the agent learns that this last entry is committed, and applies it.
+  // Among the followers, only the one that will forward entries (`agent`) learns that the next entry is committed, and applies it.
   stage.propose(old, 8);
   exchangeUntilCommitted(stage, old);
   stage.dropAllMessages();
@@ -247,7 +250,7 @@ export function playLateRelay(stage: FuzzCluster): void {
   if (old.raw.role !== 'leader' || old.raw.term !== term || commit < 1) return;
   stage.deliverAll([makeMessage('MsgHeartbeat', old.id, agent.id, { term, commit })]);
   stage.settle(agent);
-  // These entries reach only the agent, which is then asked to forward everything after the target's commit index.
+  // The next entries reach only `agent`, which is then asked to forward to `target` everything after the commit index of `target`.
   stage.split((peer) => (peer === old || peer === agent ? 0 : peer.id));
   for (let i = 1 + rng.below(3); i > 0; i--) stage.propose(old, 8);
   for (let i = 0; i < 3; i++) stage.exchange();
@@ -256,7 +259,8 @@ export function playLateRelay(stage: FuzzCluster): void {
   const logTerm = agent.raw.termAt(index);
   if (old.raw.role !== 'leader' || old.raw.term !== term || old.raw.termAt(index) !== logTerm) return;
   const head = { term, index: after, logTerm: agent.raw.termAt(after) };
-  // Give up if the agent has compacted the entry at `after`: its term is then unknown here, and a real leader always sends the term.
+  // Give up if `agent` has compacted the entry at `after`. The forged request would lack that entry's term, which a real leader always
+  // sends.
   if (head.logTerm < 0) return;
   const responses = [makeMessage('MsgApp', old.id, target.id, head)];
   agent.fetchesBlocked = true;
@@ -268,7 +272,7 @@ export function playLateRelay(stage: FuzzCluster): void {
     stage.dropAllMessages();
     stage.heal();
   }
-  // Disk reads stay blocked until here, because any `settle` could otherwise have completed the fetch.
+  // Unblock the agent's disk reads only now, because any earlier `settle` could have completed the fetch that must be late.
   agent.fetchesBlocked = false;
   if (next.raw.role !== 'leader') return;
   stage.deliverAll([makeMessage('MsgHeartbeat', next.id, agent.id, { term: next.raw.term })]);

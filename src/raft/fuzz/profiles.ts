@@ -1,4 +1,4 @@
-/** A history's mix of actions. Each profile reaches states that the others rarely do. */
+/** The mix of random actions in one fuzzed run. Each profile reaches states that the others rarely do. */
 export type Profile = 'mixed' | 'elections' | 'membership' | 'partitions' | 'rivals' | 'joint';
 
 /** All profiles. Each history draws one. */

@@ -16,7 +16,7 @@ import {
 } from '../types.ts';
 import type { Oracle } from './oracle.ts';
 
-/** Settings of all peers of one history. */
+/** The Raft settings that all peers of one fuzzed run share. */
 export type FuzzSettings = Omit<Config, 'id' | 'rng' | 'storage' | 'logger' | 'applied'>;
 
 /** Index of the snapshot that every group starts from. */

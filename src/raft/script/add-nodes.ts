@@ -107,7 +107,7 @@ export function addNodes(cluster: Cluster, directive: Directive): void {
   for (let i = 0; i < count; i++) cluster.addNode(options, first);
 }
 
-/** Returns `relay` with the setting that `word` selects. Each word is a value of exactly one setting. */
+/** Returns `relay` changed by one word of a script's `relay=(…)` argument. Each word, such as `fsync`, is a value of exactly one setting. */
 function relayWith(relay: RelaySettings, word: string): RelaySettings {
   switch (word) {
     case 'append':

@@ -22,7 +22,7 @@ import { Output } from './output.ts';
 /** Settings a script may give a node. */
 export type NodeOptions = Omit<Config, 'id' | 'rng' | 'storage' | 'logger'>;
 
-/** Storage whose snapshot is the newest state of the state machine. */
+/** Storage that keeps every past state of the state machine, and returns the newest when Raft asks for a snapshot. */
 class HistoryStorage extends MemoryStorage {
   readonly history: Snapshot[];
 

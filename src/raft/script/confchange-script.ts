@@ -10,7 +10,10 @@ import type { Directive } from './datadriven.ts';
 /** The commands that identify a script as part of the confchange suite. */
 export const CONFCHANGE_COMMANDS: readonly string[] = ['simple', 'enter-joint', 'leave-joint'];
 
-/** The state of one confchange script. The last index grows by one with each command, even a failed one. */
+/**
+ * The state of one confchange script. Its pretended last log index, at which new members are probed, grows by one with each command, even a
+ * failed one.
+ */
 export class ConfChangeEnv {
   private readonly tracker = new Tracker({ maxInflightMsgs: 10, maxInflightBytes: Infinity });
   private lastIndex = 0;

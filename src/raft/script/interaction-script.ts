@@ -67,7 +67,7 @@ const HANDLERS: Readonly<Record<string, Handler>> = {
   'read-index': (c, d) => check(c.node(firstId(d)).raw.readIndex(d.args[1]?.key ?? '')),
 };
 
-/** The state of one interaction file. */
+/** Runs the commands of one interaction script against a cluster of Raft nodes, which it keeps between commands. */
 export class InteractionEnv {
   private readonly cluster = new Cluster();
 
@@ -202,7 +202,7 @@ function sendSnapshot(cluster: Cluster, directive: Directive): void {
   cluster.queue([m]);
 }
 
-/** Runs `why-direct 1`: prints for each member why leader 1 sends to it directly, or that an agent is used. */
+/** Runs `why-direct 1`: prints for each member why leader 1 sends to it directly, or that follower replication is used for it. */
 function whyDirect(cluster: Cluster, directive: Directive): void {
   const { raw } = cluster.node(firstId(directive));
   raw.forEachProgress((id) => cluster.output.line(`${id}: ${raw.whyDirect(id) ?? 'by an agent'}`));

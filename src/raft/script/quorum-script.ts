@@ -57,7 +57,7 @@ function mismatch(members: readonly PeerId[], marks: readonly string[]): string 
   return `error: mismatched input (explicit or _) for voters [${members.join(' ')}]: [${marks.join(' ')}]`;
 }
 
-/** Draws one bar per member. Its length is the number of members with a lower index. */
+/** Draws a text chart of the acknowledged indexes, with one bar per member. A bar's length is the number of members with a lower index. */
 function chart(ids: readonly PeerId[], acks: ReadonlyMap<PeerId, Acked>): string {
   const n = ids.length;
   if (n === 0) return '<empty majority quorum>';
