@@ -40,7 +40,7 @@ import { makeWorkload, type WorkloadSpec } from './workloads/index.ts';
 
 type ActorTimer =
   | { readonly kind: 'client.begin'; readonly workload: number }
-  /** The end of an operation's sleep. */
+  /** Fires when the delay that an operation requested with `sleep` is over. */
   | { readonly kind: 'client.slept'; readonly slot: number; readonly request: number }
   | { readonly kind: 'client.sweep' }
   | JobTimer
@@ -48,7 +48,10 @@ type ActorTimer =
   | ClientTimer;
 
 const SWEEP: ActorTimer = { kind: 'client.sweep' };
-/** The number of sweeps in one RPC timeout, which bounds how late a timeout is noticed. One sweep replaces a timer per request. */
+/**
+ * The number of scans for timed-out requests (sweeps) in one RPC timeout, which bounds how late a timeout is noticed. One periodic sweep
+ * replaces a timer per request.
+ */
 const SWEEPS_PER_TIMEOUT = 8;
 
 /**
@@ -134,7 +137,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return this.slots.busy().map((slot) => ({ slot, workload: this.workloads[slot.owner]?.id ?? null }));
   }
 
-  /** Returns the encoded key that a busy thread waits for, or null while it waits for a timestamp. */
+  /** Returns the encoded key that a client thread's operation waits for, or null while the operation waits for a timestamp. */
   awaitedKey(slot: Slot): string | null {
     const operation = operationOf(slot.spec);
     if (operation.awaitedKey === undefined) return this.tikv.keyOfCall(slot);
@@ -159,7 +162,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return slot === undefined ? null : this.transactionIn(slot);
   }
 
-  /** Returns the slot's transaction, or null unless the slot runs one that has a start ts. */
+  /** Returns the transaction that a client thread runs, or null if it runs none or the transaction has no start ts yet. */
   transactionIn(slot: Slot): OpenTxn | null {
     if (!slot.busy || slot.spec.op !== 'txn') return null;
     const { startTs, phase, mutations, startedUs: since } = workOf(slot);
@@ -169,7 +172,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return { client, request, name, startTs, says, mode, phase, keys: mutations.length, since };
   }
 
-  /** True if a named transaction is open, or has statements in progress. */
+  /** True if a transaction that the user drives statement by statement (named transaction) is open, or has statements in progress. */
   get hasNamedTxn(): boolean {
     return this.slots.transactions().some((slot) => scriptOf(slot) !== null);
   }
@@ -200,7 +203,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     return this.workloads.reduce((sum, each) => sum + each.threadsAt(isBurst(each.id) ? 1 : times), 0);
   }
 
-  /** Returns the waiting times of the operations that were given up or are still outstanding. */
+  /** Returns how long the unanswered operations have waited: those that the client gave up on, and those still outstanding. */
   unansweredLatencies(monotonicUs: number): QuantileSketch {
     const latencies = this.givenUpLatencies.clone();
     for (const { invokedAtUs } of this.slots.busy()) latencies.add(monotonicUs - invokedAtUs);
@@ -323,7 +326,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     begin(this.slots.extendedTo(index, workload.threadsAt(workload.loadFactor)), workload, this, ctx);
   }
 
-  /** Applies a new load factor to the workloads. A burst keeps the rate that it was given. */
+  /** Applies a new load factor, which multiplies the request rate, to all workloads except the bursts of writes that make a Region hot. */
   private onLoad({ times }: ClientLoad, ctx: ActorContext): void {
     for (const [index, workload] of this.workloads.entries())
       if (!isBurst(workload.id) && workload.loadFactor !== times)
@@ -348,8 +351,8 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   }
 
   /**
-   * Resumes a workload that is to continue past its plan. A closing workload must first get its final timestamp, since one of its threads
-   * waits for that.
+   * Resumes a workload that was told to run past its planned end. It does not while the workload is `closing`, since one of its threads
+   * then still waits for the workload's final timestamp.
    */
   private resumeIfContinued(workload: Workload, ctx: ActorContext): void {
     if (!workload.continued || workload.stopped || workload.closing) return;
@@ -547,7 +550,8 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   private keepSweeping(ctx: ActorContext): void {
     if (this.sweeping) return;
     this.sweeping = true;
-    // A sweep must also run in the second half of a PD call's timeout, to set the timer that ends the call (`PdLink.checkOverdue`).
+    // The scan for timeouts must also run in the second half of a PD request's timeout, to set the timer that ends the request
+    // (`PdLink.checkOverdue`).
     const everyUs = Math.min(this.client.rpcTimeoutUs / SWEEPS_PER_TIMEOUT, pdTimeoutUs(this.client) / 2);
     ctx.setTimer(Math.ceil(everyUs), SWEEP);
   }

@@ -2,7 +2,7 @@ import { US_PER_S } from '../../model/time.ts';
 import type { ClientBurst } from './msg.ts';
 import type { RangesSpec } from './workloads/ranges.ts';
 
-/** The prefix of a burst's workload id. No scenario document can give a workload such an id. */
+/** The id prefix of a workload that makes a Region hot with a burst of writes. No scenario document can give a workload such an id. */
 const ID_PREFIX = 'hot#';
 const THREADS = 16;
 

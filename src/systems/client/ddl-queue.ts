@@ -6,13 +6,16 @@ import type { TxnWork } from '../tikv-client/txn/work.ts';
 import type { Ending } from './operation.ts';
 import type { TxnSpec } from './operations/txn-program.ts';
 
-/** Fires when a DDL job has passed through its schema states, so that its row can be committed. */
+/** Fires when a DDL job has passed through its schema states, so that the transaction that writes its row in the job table can start. */
 export interface JobTimer {
   readonly kind: 'client.job';
   readonly job: DdlJob;
 }
 
-/** The range of time that a DDL job takes before its last transaction (modelled). It represents the schema states that no capture sees. */
+/**
+ * The bounds of the random delay before a DDL job's last transaction. The delay stands in for the intermediate schema states, which TiCDC
+ * does not see.
+ */
 const STATES_MIN_US = 5_000;
 const STATES_MAX_US = 50_000;
 

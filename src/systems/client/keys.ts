@@ -2,7 +2,10 @@ import { paddedValue } from '../../model/value.ts';
 
 const LETTERS = 26;
 const LOWER_A = 97;
-/** The strides are coprime to 26, so that one thread's successive keys, and neighbouring threads, use every letter equally often. */
+/**
+ * How far the first letter of a key advances from one key of a thread to the next, and from one thread to the next. Both strides are
+ * coprime to 26, so that every letter is used equally often.
+ */
 const KEY_STRIDE = 11;
 const THREAD_STRIDE = 7;
 

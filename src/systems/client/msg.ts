@@ -15,7 +15,7 @@ export interface ClientDo extends Message {
   readonly typed: string;
 }
 
-/** A statement of a named transaction. */
+/** One statement, such as BEGIN or COMMIT, of a transaction that the user has named and drives statement by statement. */
 export interface ClientStatement extends Message {
   readonly kind: 'client.statement';
   readonly txn: string;
@@ -28,7 +28,10 @@ export interface ClientStop extends Message {
   readonly kind: 'client.stop';
 }
 
-/** Makes `workloads` run indefinitely, even after a restart. A client that has no workload starts `added`. */
+/**
+ * Makes the workloads with the ids `workloads` run indefinitely, even after a restart. A client without a workload starts the workload
+ * `added`.
+ */
 export interface ClientContinue extends Message {
   readonly kind: 'client.continue';
   readonly workloads: readonly string[];
@@ -56,16 +59,16 @@ export interface SubmitDdl extends Message {
   readonly sql: string;
 }
 
-/** Asks a reader to read one key for the user. */
+/** Asks a read-only client to read one key for the user. */
 export interface ReadOnce extends Message {
   readonly kind: 'client.read';
   readonly key: string;
-  /** The store whose replica must serve the read, or 0 to let the reader choose. */
+  /** The store whose replica must serve the read, or 0 to let the client choose. */
   readonly store: StoreId;
   readonly typed: string;
 }
 
-/** Changes a reader's read policy. The change survives a restart, as configuration would. */
+/** Changes the read policy of a read-only client. The change survives a restart, as configuration would. */
 export interface SetReads extends Message {
   readonly kind: 'client.set-reads';
   readonly change: Partial<ReadPolicy>;

@@ -13,56 +13,59 @@ export type { TxnOutcome as Ending };
 
 /**
  * The services that the client offers to an operation. The client handles Region errors, lost responses, routing and backoff. An operation
- * sees only responses, and calls that were given up.
+ * learns only of the response to each TiKV request (call), or that the client gave up on it.
  */
 export interface OperationHost {
   readonly process: ProcessId;
   readonly client: ClientConfig;
   readonly txn: TxnConfig | undefined;
   readonly rules: RuleSet;
-  /** Sends a call to the Region of its key. Several calls may be in flight. */
+  /** Sends a TiKV request to the Region of its key. An operation may have several requests in flight. */
   call(slot: Slot, spec: CallSpec, ctx: ActorContext): void;
-  /** Cancels the calls in flight. The operation continues. */
+  /** Cancels the operation's TiKV requests in flight. The operation continues. */
   cancel(slot: Slot): void;
-  /** Allocates another request number, because the trace records an operation on several keys as one operation per key. */
+  /** Allocates a further operation number for the trace, which records an operation on several keys as one operation per key. */
   allocateRequestNumber(): number;
   /** Requests a timestamp from PD, which is delivered to `onTs`. */
   askTs(slot: Slot, ctx: ActorContext): void;
   /** Calls `onWake` after `us`, unless the operation has ended by then. */
   sleep(slot: Slot, us: number, ctx: ActorContext): void;
   /**
-   * Returns another slot, with its own deadline, that continues the operation's work in the background. Nothing waits for it, and it is not
-   * counted as an operation.
+   * Returns another client thread (slot), with its own deadline, that continues the operation's work in the background. Nothing waits for
+   * that work, and it is not counted as an operation.
    */
   background(slot: Slot, ctx: ActorContext): Slot;
   /** Ends the operation, and discards its calls in flight. */
   end(slot: Slot, how: TxnOutcome, ctx: ActorContext): void;
-  /** Shows the result in the console if the user typed the operation. Must be called before `end`. */
+  /** Shows the operation's result in the command console, if the user typed the operation there. Must be called before `end`. */
   answerConsole(slot: Slot, answer: Answered, ctx: ActorContext): void;
 }
 
 /**
- * The stateless logic of one kind of operation, from its first call to its end. An operation keeps its state in `slot.work`. Each kind
- * traces its own start and end events.
+ * The stateless logic of one kind of client operation, from its first TiKV request to its end. An operation keeps its state in `slot.work`.
+ * Each kind traces its own start and end events.
  */
 export interface OperationKind {
   /** Returns the type and key of the operation's write, or null for a read. */
   writeOf(slot: Slot): { readonly op: WriteOp; readonly key: string } | null;
-  /** Returns the user key that the operation waits for, or null if it waits for a timestamp. The default is the key of its oldest call. */
+  /**
+   * Returns the user key that the operation waits for, or null if it waits for a timestamp. Without this method, the key of the operation's
+   * oldest outstanding TiKV request is used.
+   */
   awaitedKey?(slot: Slot): string | null;
   begin(slot: Slot, host: OperationHost, ctx: ActorContext): void;
   onAnswer(slot: Slot, call: Call, answer: Answer, host: OperationHost, ctx: ActorContext): void;
   /**
-   * Handles a call that was given up, because its deadline passed, its error is final, or it may not be retried (`pinned`, `onceOnly`).
-   * `error` is the reason, and `slot.undetermined` is true if an attempt may have been executed.
+   * Handles a TiKV request that was given up, because its deadline passed, its error is final, or it may not be retried (`pinned`,
+   * `onceOnly`). `error` is the reason, and `slot.undetermined` is true if an attempt may have been executed.
    */
   onGaveUp(slot: Slot, call: Call, error: ClientFailure, host: OperationHost, ctx: ActorContext): void;
-  /** Handles a call that was not sent because its keys are in several Regions. `range` is the range of the first key's Region. */
+  /** Handles a TiKV request that was not sent because its keys are in several Regions. `range` is the range of the first key's Region. */
   onSpansRegions?(slot: Slot, call: Call, range: KeyRange, host: OperationHost, ctx: ActorContext): void;
   onTs?(slot: Slot, ts: Ts, host: OperationHost, ctx: ActorContext): void;
   onWake?(slot: Slot, host: OperationHost, ctx: ActorContext): void;
   /** Handles the case that PD returned no timestamp before the deadline. */
   onNoTs?(slot: Slot, error: ClientFailure, host: OperationHost, ctx: ActorContext): void;
-  /** True if a call must not be retried after a lost response, because a second attempt would not be the same operation. */
+  /** True if a TiKV request must not be retried after a lost response, because the operation is not idempotent. */
   readonly onceOnly?: boolean;
 }

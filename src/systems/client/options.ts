@@ -14,9 +14,9 @@ export interface ClientOptions {
   readonly rules: RuleSet;
   readonly workloads: readonly WorkloadSpec[];
   /**
-   * An offset to the thread numbers of `locks` workloads. Every client numbers its threads from 0, so clients share the keys that are named
-   * after threads. Compare-and-swap is not atomic with respect to plain puts, so the offset keeps lock keys apart from the keys of other
-   * clients.
+   * An offset to the thread numbers of `locks` workloads, which keeps their lock keys apart from the keys of other clients. Keys are named
+   * after threads, and every client numbers its threads from 0, so clients would otherwise share keys. That would break the locks, because
+   * compare-and-swap is not atomic with respect to plain puts.
    */
   readonly lockThreadOffset?: number;
   /** The initial tables, if the scenario document has `cluster.tables`. */

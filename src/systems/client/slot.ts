@@ -1,4 +1,4 @@
-/** The `owner` of a slot that belongs to no workload, such as that of an operation typed at the console. */
+/** The `owner` of a client thread (slot) that belongs to no workload, such as one that runs a command that the user typed. */
 export const ONE_OFF = -1;
 
 /**
@@ -32,7 +32,7 @@ export class Slot {
   busy = false;
   /** True if the operation is open, and waits only for the application's next statement. */
   isIdle = false;
-  /** True if the slot cleans up after an operation that has ended. Such a slot is not `busy`. */
+  /** True if this thread cleans up in the background after an operation that has ended. Such a thread is not `busy`. */
   isBackground = false;
   spec: OpSpec = NOTHING;
   /** The operation's state, whose type depends on its kind. It is replaced, never mutated. */
@@ -42,11 +42,11 @@ export class Slot {
   invokedAtUs = 0;
   /** The time after which the operation is given up, or Infinity for never. */
   deadlineUs = Infinity;
-  /** True if an attempt of one of the operation's calls may have been executed without a response. */
+  /** True if one of the operation's TiKV requests may have been executed although no response arrived. */
   undetermined = false;
   /** The command that the user typed, or '' for a workload's operation. */
   typed = '';
-  /** The ids of the operation's outstanding calls. */
+  /** The ids of the operation's outstanding TiKV requests. */
   calls: number[] = [];
 
   constructor(index: number, owner: number, thread: number) {

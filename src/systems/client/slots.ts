@@ -2,10 +2,10 @@ import { must } from '../../base/assert.ts';
 import type { Ts } from '../../model/ts.ts';
 import { ONE_OFF, Slot } from './slot.ts';
 
-/** The slots of a client: one for each thread, and a reusable pool for one-off operations. */
+/** The logical threads (slots) of a client: those of its workloads, and a reusable pool for operations outside any workload. */
 export class Slots {
   private slots: Slot[] = [];
-  /** The indexes of the unused one-off slots. */
+  /** The indexes of the pooled threads that are free to run an operation outside any workload. */
   private free: number[] = [];
 
   get(index: number): Slot {
@@ -17,17 +17,17 @@ export class Slots {
     return this.slots.filter((slot) => slot.owner === owner);
   }
 
-  /** Returns the slots that wait for the cluster. */
+  /** Returns the threads whose operation waits for the cluster, and not for the user's next statement. */
   busy(): readonly Slot[] {
     return this.slots.filter((slot) => slot.busy && !slot.isIdle);
   }
 
-  /** Returns the slots with an open transaction, including idle ones. */
+  /** Returns the threads with an open transaction, including those that wait for the user's next statement. */
   transactions(): readonly Slot[] {
     return this.slots.filter((slot) => slot.busy && slot.spec.op === 'txn');
   }
 
-  /** Returns the slot that runs a transaction, or cleans up after it. */
+  /** Returns the thread that runs the transaction with this start ts, or cleans up after it. */
   ofTransaction(startTs: Ts): Slot | undefined {
     return this.slots.find(
       ({ busy, isBackground, work }) =>

@@ -13,13 +13,16 @@ export interface ThreadHost {
 export type ThreadTimer =
   /** Fires when all threads have reached the workload's barrier, and the pause after it is over. */
   | { readonly kind: 'client.phase'; readonly workload: number }
-  /** Fires when a thread's next operation is due. It is ignored if the load factor has changed since, which `changes` detects. */
+  /**
+   * Fires when a thread's next operation is due. `changes` is the workload's count of load factor changes when the timer was set. The timer
+   * is ignored if that count has grown.
+   */
   | { readonly kind: 'client.next'; readonly slot: number; readonly changes: number };
 
-/** The interval at which an idle thread checks whether its workload is prepared, or has ended. */
+/** How often an idle thread checks whether the data that it needs has been written, or its workload has ended. */
 const IDLE_US = 100 * US_PER_MS;
 
-/** Runs a thread's next step. */
+/** Asks the workload what a client thread does next, and does it: start an operation, wait at the barrier, idle or finish. */
 export function step(slot: Slot, workload: Workload, host: ThreadHost, ctx: ActorContext): void {
   slot.isPausing = false;
   const move = workload.nextStepOf(slot.thread, slot.opsStarted, ctx.monotonicUs(), () =>
@@ -54,7 +57,7 @@ export function step(slot: Slot, workload: Workload, host: ThreadHost, ctx: Acto
   }
 }
 
-/** Schedules a thread's next step, after an operation or at the start. A step that is already due runs at once. */
+/** Schedules a thread's next call of {@link step}, after an operation or at the workload's start. If it is already due, it runs at once. */
 export function scheduleNext(slot: Slot, workload: Workload, host: ThreadHost, ctx: ActorContext): void {
   const now = ctx.monotonicUs();
   slot.dueUs = workload.nextDueUs(slot.thread, slot.dueUs, now, () => rngOf(slot, workload, ctx));
@@ -79,7 +82,10 @@ export function begin(slots: readonly Slot[], workload: Workload, host: ThreadHo
   startAdded(slots, workload, host, ctx);
 }
 
-/** Sets a workload's load factor. It takes effect at once, because pausing threads draw their pauses again. */
+/**
+ * Sets the factor that multiplies a workload's rate. It takes effect at once, because threads that pause between operations draw a new
+ * pause.
+ */
 export function setFactor(
   times: number,
   slots: readonly Slot[],

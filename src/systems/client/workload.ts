@@ -22,14 +22,14 @@ export interface WorkloadBase {
 }
 
 /**
- * The shortest mean pauses of a thread. A higher load factor shortens pauses down to these, and then adds threads. A pause that starts at
- * the response must stay far above the latency, or the rate would fall short. A gap between arrivals overlaps the operation, so it may be
- * shorter.
+ * The lower limits of a thread's mean pause between operations. A higher load factor shortens pauses down to these, and then adds threads.
+ * A pause that starts at the response (closed loop) must stay far above the latency, or the rate would fall short. A gap between arrivals
+ * (open loop) overlaps the operation, so it may be shorter.
  */
 const PAUSE_MIN_US = 200 * US_PER_MS;
 const ARRIVAL_GAP_MIN_US = 10 * US_PER_MS;
 
-/** The next step of a thread. */
+/** What a client thread does next, as its workload decides. */
 export type ThreadStep =
   | { readonly type: 'op'; readonly op: OpSpec }
   /** A barrier: the thread waits until all threads have reached it, and then for `barrierPauseUs`. */
@@ -68,11 +68,11 @@ export abstract class Workload {
   threadsAtBarrier = 0;
   /** True once the threads may continue past the barrier. */
   released = false;
-  /** True while all threads have finished and the workload waits for its final timestamp, which it then traces. */
+  /** True while all threads have finished and the workload waits for a timestamp from PD, with which it marks its end in the trace. */
   closing = false;
   /** True if an operator has stopped the workload early. */
   stopped = false;
-  /** True if the workload continues past the end of its plan. */
+  /** True if the workload was told to run indefinitely, past its planned end. */
   continued = false;
   /** The load factor, which multiplies the workload's rate (`setLoad`). */
   loadFactor = 1;
@@ -173,8 +173,8 @@ export abstract class Workload {
   }
 
   /**
-   * Returns the configured thread (`own`) that a thread imitates, and its `copy` number, which gives it separate keys. `copy` is 0 for the
-   * configured thread itself.
+   * Threads that the load factor adds are copies of the configured threads. Returns the configured thread that `thread` copies (`own`), and
+   * the number of the copy, which gives it separate keys. `copy` is 0 for a configured thread itself.
    */
   protected originOf(thread: number): { readonly own: number; readonly copy: number } {
     return { own: thread % this.threads, copy: Math.floor(thread / this.threads) };

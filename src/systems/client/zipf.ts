@@ -14,7 +14,10 @@ const ZETA_OF_ALL_RANKS = 26.46902820178302;
 /** The number of ranks in the table. Later ranks are so rare that their hashes spread them evenly. */
 const RANKS = 10_000;
 
-/** Returns a table whose entry `i` is the total weight of ranks 0 … i. `SCALE` represents the weight `of`, or that of all ranks if null. */
+/**
+ * Returns a table whose entry `i` is the total weight of ranks 0 … i. The weights are scaled so that a total of `of` becomes `SCALE`. If
+ * `of` is null, the total of all `ranks` does.
+ */
 function cumulative(ranks: number, of: number | null): Int32Array {
   const sums = new Float64Array(ranks);
   let sum = 0;

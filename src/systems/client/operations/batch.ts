@@ -28,15 +28,15 @@ export interface BatchItem {
 
 /** The progress of a batch. Items are identified by their index in the spec. */
 interface BatchWork {
-  /** By item, its request number in the trace, or 0 if a later item with the same key supersedes it. */
+  /** For each item of the batch, its operation number in the trace, or 0 if a later item with the same key supersedes it. */
   readonly requests: readonly number[];
-  /** The items of each call, in the order in which the calls were made. A call's `tag` is its index here. */
+  /** The indexes of the items in each TiKV request, oldest request first. A request's `tag` is its position in this list. */
   readonly parts: readonly (readonly number[])[];
   readonly outstanding: number;
   readonly answered: number;
-  /** The worst outcome of any call so far. */
+  /** The worst outcome of the batch's TiKV requests so far. */
   readonly how: Ending;
-  /** The error of the last call that was given up, or null if there is none. */
+  /** The error of the last TiKV request that was given up, or null if none was. */
   readonly error: ClientFailure | null;
   readonly found: readonly (RawFound | null)[];
 }
@@ -194,7 +194,10 @@ function foundAnswer(slot: Slot): Answered {
   return ['answer.all-read', rows, Math.max(0, items.length - ROWS_SHOWN_MAX)];
 }
 
-/** Counts the calls that were sent. A part that was split by Region was never sent, and its items recur in later parts. */
+/**
+ * Counts the TiKV requests that a batch has sent. An entry of `parts` that spanned several Regions does not count: it was split instead of
+ * sent, and its items recur in later entries.
+ */
 function countSentCalls(parts: BatchWork['parts']): number {
   return parts.filter((part, index) => !parts.slice(index + 1).some((later) => later[0] === part[0])).length;
 }

@@ -8,7 +8,7 @@ import type { Slot } from '../slot.ts';
 import type { Script, Statement, TxnSpec } from './txn-program.ts';
 
 /**
- * A named transaction is an operation whose plan grows by one statement at a time:
+ * A named transaction is one that the user drives statement by statement. It is a single operation, which each statement extends:
  *
  *     BEGIN ─▶ idle ⇄ UPDATE
  *               └──▶ COMMIT, ROLLBACK, or an error ─▶ the statements left in its queue are skipped
@@ -27,7 +27,7 @@ export function namedTxn(name: string, mode: TxnMode): TxnSpec {
   };
 }
 
-/** Returns the script of a named transaction, or null for any other operation. */
+/** Returns the name and statements of the named transaction that a client thread runs, or null for any other operation. */
 export function scriptOf({ spec }: Slot): Script | null {
   const { program } = spec as Partial<TxnSpec>;
   return program?.type === 'script' ? program : null;
@@ -42,7 +42,7 @@ export function enqueue(slot: Slot, statement: Statement, typed: string): void {
   change(slot, { queue: [...(scriptOf(slot)?.queue ?? []), { statement, typed }] });
 }
 
-/** Adds the next queued statement to the plan. Returns false if there is none, which leaves the transaction idle. */
+/** Starts a named transaction's next queued statement. Returns false if the queue is empty, which leaves the transaction idle. */
 export function takeStatement(slot: Slot, host: OperationHost, ctx: ActorContext): boolean {
   const { program, reads, statements = [] } = slot.spec as TxnSpec;
   const {
@@ -59,7 +59,7 @@ export function takeStatement(slot: Slot, host: OperationHost, ctx: ActorContext
   if (statement.type === 'update') {
     const readKeys = new Set(reads);
     const added = statement.keys.filter((key) => !readKeys.has(key));
-    // A transfer is two SQL statements, and the one for the payer runs first.
+    // A transfer between two accounts is two SQL statements, and the one for the paying account runs first.
     const isPayerNew = statement.amount !== undefined && added.length === 2;
     const statementEnds = [...(isPayerNew ? [reads.length + 1] : []), reads.length + added.length];
     const plan = { reads: [...reads, ...added], statements: [...statements, ...statementEnds] };
@@ -75,7 +75,7 @@ export function takeStatement(slot: Slot, host: OperationHost, ctx: ActorContext
   return true;
 }
 
-/** Answers the statement in progress. Each statement is answered only once. */
+/** Shows the user the result of a named transaction's current statement. Does nothing if that statement was already answered. */
 export function answerStatement(
   slot: Slot,
   answer: ConsoleAnswer,

@@ -29,7 +29,7 @@ export interface SingleResult {
 
 const REQUEST_BYTES = 64;
 
-/** An operation on one key, which makes one call to one Region. */
+/** A put, get or delete of one key, which takes one TiKV request to one Region. */
 export const single: OperationKind = {
   writeOf(slot: Slot) {
     const { op, key } = specOf(slot);

@@ -21,9 +21,12 @@ export interface TxnSpec extends OpSpec, TxnPlan {
 export type Program =
   /** Reads only. */
   | { readonly type: 'read' }
-  /** Writes the first key back as it was read. */
+  /** Writes the first key back as it was read, which proves that writes work without changing any data. */
   | { readonly type: 'probe' }
-  /** Like `probe`, but writes only if the row exists, since deleting a missing row produces nothing in a queue, file or database. */
+  /**
+   * Writes the first key back as it was read, but only if the row exists. `probe` would delete a missing row, which produces nothing in a
+   * changefeed's queue, file or database.
+   */
   | { readonly type: 'rewrite' }
   /** Creates the accounts that were read, unless they exist. */
   | { readonly type: 'open'; readonly balance: number; readonly note: string }
@@ -31,7 +34,7 @@ export type Program =
   | { readonly type: 'transfer'; readonly amount: number; readonly note: string }
   /** Writes one row for each key that was read. A missing row is inserted, and an existing row is updated or deleted. */
   | { readonly type: 'rows'; readonly rows: readonly { readonly value: string; readonly deletes: boolean }[] }
-  /** Writes the row of a schema change, unless an earlier attempt has. */
+  /** Writes a DDL job's row in the job table, unless an earlier attempt has written it. */
   | { readonly type: 'job'; readonly job: DdlJob }
   /** Reads lists and appends to them, in the order of `steps`. A list is stored as its elements, separated by spaces. */
   | {
@@ -44,7 +47,7 @@ export type Program =
 export interface Script {
   readonly type: 'script';
   readonly name: string;
-  /** The updates that have started. */
+  /** The transaction's UPDATE statements that have started, oldest first. */
   readonly updates: readonly Update[];
   /** The statements that wait to run, each with the text that the user typed. */
   readonly queue: readonly { readonly statement: Statement; readonly typed: string }[];
@@ -54,7 +57,10 @@ export interface Script {
 
 export type Statement = Update | { readonly type: 'commit' | 'rollback' };
 
-/** Sets a new note on accounts. With `amount`, it also moves that amount from the first account to the second, if the balance suffices. */
+/**
+ * An UPDATE statement that sets the note column of bank accounts. With `amount`, it also moves that amount from the first account to the
+ * second, if the balance suffices.
+ */
 export interface Update {
   readonly type: 'update';
   readonly keys: readonly string[];
@@ -62,7 +68,7 @@ export interface Update {
   readonly amount?: number;
 }
 
-/** Returns the element that a step appends, which is unique in the run. */
+/** Returns the list element that step number `step` of a list-append transaction appends. It is unique in the run. */
 export function elementOf(request: number, step: number): number {
   return request * 10 + step;
 }
@@ -128,7 +134,10 @@ export function mutationsOf(
   }
 }
 
-/** Applies a script's updates to the values that it has read. `isSkipped` is true if the last update is a transfer that moved nothing. */
+/**
+ * Computes the balances and notes after a named transaction's UPDATE statements, from the values that it has read. `isSkipped` is true if
+ * the last statement is a transfer that moved no money.
+ */
 function applyUpdates(
   { name, updates }: Script,
   reads: readonly string[],
@@ -151,7 +160,7 @@ function applyUpdates(
   return { balances, notes, isSkipped };
 }
 
-/** Returns the console's answer to a script's last update, once that has read its rows. */
+/** Returns the result that the user sees for a named transaction's last UPDATE statement, once that statement has read its rows. */
 export function answerToUpdate(
   script: Script,
   reads: readonly string[],
@@ -168,8 +177,8 @@ export function answerToUpdate(
 }
 
 /**
- * Returns the mutations of a script. An account that was never opened is deleted, which changes nothing but releases its lock like any
- * other write.
+ * Returns the mutations of a named transaction. An account that does not exist gets a delete, which changes nothing but releases the row's
+ * lock like any other write.
  */
 function updatedRows(
   script: Script,

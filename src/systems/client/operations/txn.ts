@@ -18,7 +18,10 @@ import { answerToUpdate, mayWrite, mutationsOf } from './txn-program.ts';
 import type { Statement, TxnSpec } from './txn-program.ts';
 import { abortReasonOf } from '../../../model/txn.ts';
 
-/** The operation for a workload's transaction or a named one. The TiKV client runs the protocol; this supplies the plan and traces it. */
+/**
+ * The operation that runs a transaction, for a workload or for the user. The TiKV client runs the commit protocol. This operation supplies
+ * what to read and write, and traces the transaction.
+ */
 export const txn: OperationKind = {
   writeOf: (slot) => (mayWrite(specOf(slot)) ? { op: 'txn', key: specOf(slot).reads[0] ?? '' } : null),
   awaitedKey: (slot) => {
@@ -155,7 +158,7 @@ class WorkloadTxn implements TxnHost {
         return this.finishStatement(slot, event.startTs, ctx);
       case 'answered': {
         const isAdvancing = script !== null && event.progress === 'made';
-        // The deadline bounds the retries of a call, not a lock wait or a long statement.
+        // Extend the deadline, which is meant to bound the retries of a TiKV request, not a lock wait or a long statement.
         if (isAdvancing || event.progress === 'lock-wait') renewBudget(slot, ctx);
         if (isAdvancing) ctx.report({ is: 'write-advanced', request });
         return;

@@ -36,7 +36,7 @@ export interface ReaderOptions extends ClientOptions {
   readonly reads: ReadsSpec;
 }
 
-/** The attempts of one call since it last had a new route. */
+/** The attempts made for one TiKV request since its Region or that Region's epoch last changed. */
 interface Tries {
   readonly region: Region;
   readonly attempts: readonly Attempt[];
@@ -48,9 +48,12 @@ type ReadWork = TxnWork & { readonly locked?: readonly string[] };
 const LOCKED: ClientFailure = ['failure.error', 'KeyIsLocked'];
 const AT_LEADER = { replicaRead: 'leader', stalenessUs: 0 } as const;
 const POLL: Timer = { kind: 'client.poll' };
-/** The caller index under which a poll requests its timestamp. It belongs to no thread, and has no deadline. */
+/** The pseudo thread index under which the periodic poll of PD requests a timestamp. Unlike a thread's request, that one has no deadline. */
 const POLLER = -1;
-/** The recheck interval of a thread that waits for the run to be older than its staleness. `setReads` may end that wait early. */
+/**
+ * How often a client thread checks again while a stale read would be from before the run began. It cannot sleep through that time, because
+ * `setReads` may lower the staleness.
+ */
 const RECHECK_US = 50 * US_PER_MS;
 
 /**
@@ -111,7 +114,8 @@ export class ReaderActor extends ClientActor {
   }
 
   override timer(timer: Timer, ctx: ActorContext): void {
-    // A read that waits for PD gets no error until it is given up, so each sweep records one for the statistics if a read is late.
+    // A read that waits for a timestamp from PD gets no error until it is given up. So that the statistics show the cause, each scan for
+    // timeouts records an error if such a read is late.
     if (timer.kind === 'client.sweep') this.recordPdWait(ctx);
     if (timer.kind === POLL.kind) this.poll(ctx);
     else if (timer.kind === 'client.next' && this.reads.isTooEarly(ctx.monotonicUs()))
@@ -142,8 +146,8 @@ export class ReaderActor extends ClientActor {
   /* ---- the timestamp of a read ---------------------------------------------------------------------- */
 
   /**
-   * Polls PD for the read state, and for a timestamp if reads are stale. Other reads fetch timestamps anyway, and would have to queue
-   * behind the poll's request.
+   * Polls PD for the lowest safe ts and the GC safe point, and also for a timestamp if the client does stale reads. Other reads fetch
+   * timestamps anyway, and would have to queue behind the poll's timestamp request.
    */
   private poll(ctx: ActorContext): void {
     ctx.setTimer(this.options.config.reads.pollUs, POLL);
@@ -163,8 +167,8 @@ export class ReaderActor extends ClientActor {
   }
 
   /**
-   * Gets a read's timestamp. A stale read asks PD only if PD is not known to have passed its read ts (client-go: oracle/oracles/pd.go,
-   * ValidateReadTS).
+   * Gets a read's timestamp. A stale read computes its own, and asks PD only if that timestamp is newer than the last one from PD or no
+   * poll of PD has been answered yet (client-go: oracle/oracles/pd.go, ValidateReadTS).
    */
   override askTs(slot: Slot, ctx: ActorContext): void {
     const { oracle } = this;
@@ -177,7 +181,8 @@ export class ReaderActor extends ClientActor {
     const { oracle } = this;
     const slot = this.callerOf(caller);
     oracle.onTso(ts, ctx.monotonicUs());
-    // The PD member that sent the timestamp is serving. If asked now, it returns the read state before the read has its first route.
+    // The PD member that sent the timestamp is serving, so ask it now for the lowest safe ts and the GC safe point. Its answer then arrives
+    // before the read has looked up its first Region.
     if (!oracle.hasReadState) this.askState(ctx);
     if (caller === POLLER) this.isPollingTso = false;
     else if (!isStaleRead(slot)) this.startAt(slot, ts, ctx);
@@ -206,7 +211,7 @@ export class ReaderActor extends ClientActor {
   }
 
   choose(call: Call, target: Target, ctx: ActorContext): Choice | null {
-    // Calls that resolve a lock go to the leader.
+    // Only gets may be served by any replica. The other TiKV requests resolve locks, and go to the leader.
     if (call.spec.body.kind !== 'kv.get') return { store: target.store };
     const { region } = target;
     const previousTries = call.tries as Tries | null;
@@ -298,7 +303,7 @@ export class ReaderActor extends ClientActor {
     super.onAnswered(call, answer, ctx);
   }
 
-  /** Handles a response without a value: a key error, or the response to a call that resolves a lock. */
+  /** Handles a TiKV response without a value: a key error, or the response to a request that resolves a lock. */
   private onKeyErrorOrLockResponse(slot: Slot, call: Call, answer: KvGetResponse, ctx: ActorContext): void {
     const { keyError } = answer;
     this.recordFailure(
@@ -364,7 +369,7 @@ function specOf(slot: Slot): ReadSpec {
   return slot.spec as ReadSpec;
 }
 
-/** True if the slot runs a stale read. False for a finished thread that requests its workload's final timestamp. */
+/** True if the client thread runs a stale read. False for a finished thread that requests its workload's final timestamp. */
 function isStaleRead(slot: Slot): boolean {
   return slot.busy && specOf(slot).isOfPast === true;
 }

@@ -5,18 +5,21 @@ import type { Ts } from '../../../model/ts.ts';
 import type { ClientFailure } from '../../../model/words/clients.ts';
 import type { GetReadStateResponse } from '../../pd/msg.ts';
 
-/** For clock drift, a reader stops trusting its GC safe point 1/100 of the notice period early: after 99 s of 100. */
+/**
+ * A read-only client may trust its cached GC safe point for as long as PD withholds a new one from the stores (`gcNoticeUs`). To allow for
+ * clock drift, it stops 1/100 of that period early: after 99 s of 100.
+ */
 const NOTICE_MARGIN = 100;
 
-/** A reader's cache of PD's state, from which it computes and validates stale-read timestamps without asking PD. */
+/** A read-only client's cache of PD's state, from which it computes and validates stale-read timestamps without asking PD. */
 export class Oracle {
-  /** The newest timestamp that the reader has received from PD. */
+  /** The newest timestamp that this client has received from PD. */
   lastTso = TS_ZERO;
   /** The monotonic time at which `lastTso` arrived. */
   private lastTsoUs = 0;
   private lowestSafeTs = TS_ZERO;
   gcSafePoint = TS_ZERO;
-  /** The time at which the reader sent the newest poll that PD has answered. */
+  /** The send time of the newest request for the GC safe point and lowest safe ts that PD has answered, or null before the first answer. */
   private askedUs: number | null = null;
 
   get hasReadState(): boolean {

@@ -1,8 +1,8 @@
 import type { ReadRow } from '../../../model/read-rows.ts';
 
 /**
- * The number of finished reads that are kept. It is more than the page draws at once, and the most that the chart of reads samples in a
- * tenth of a second.
+ * The number of finished reads that are kept for display. The page draws fewer at once, and the chart of reads samples at most this many in
+ * a tenth of a second.
  */
 const ENDED_KEPT = 12;
 
@@ -10,7 +10,7 @@ const ENDED_KEPT = 12;
 export class RecentReads {
   /** The finished reads, oldest first. The array is replaced, never mutated. */
   ended: readonly ReadRow[] = [];
-  /** The reads in progress by slot, oldest first. */
+  /** The reads in progress, oldest first, by the index of their client thread. */
   private inProgress = new Map<number, ReadRow>();
 
   get oldestOpen(): ReadRow | null {
@@ -24,7 +24,7 @@ export class RecentReads {
     });
   }
 
-  /** Updates the read in a slot. Does nothing if the slot has no read of the workload. */
+  /** Updates the read that client thread `slot` has in progress. Does nothing if that thread runs no read of the workload. */
   update(slot: number, change: Partial<ReadRow>): void {
     const read = this.inProgress.get(slot);
     if (read !== undefined) this.inProgress.set(slot, { ...read, ...change });

@@ -2,22 +2,25 @@ import { QuantileSketch } from '../../../base/quantile-sketch.ts';
 import type { ReadMethod } from '../../../model/reads.ts';
 import type { ClientFailure } from '../../../model/words/clients.ts';
 
-/** A period in which a reader had outstanding reads and none succeeded. */
+/** A period in which a read-only client had outstanding reads and none succeeded. */
 export interface Outage {
   readonly sinceUs: number;
   readonly lengthUs: number;
-  /** The error that accounts for most of the period, or null if the reader only waited for a store. */
+  /** The error that accounts for most of the period, or null if the client got no error and only waited for a store. */
   readonly cause: ClientFailure | null;
 }
 
-/** An {@link Outage} that has not ended. Each error is charged with the time since the previous error. Immutable. */
+/**
+ * An immutable record of an {@link Outage} that has not ended. To find its main cause, the time between two errors is attributed to the
+ * later one.
+ */
 interface OpenOutage {
   readonly sinceUs: number;
   readonly lastErrorUs: number;
   readonly timeByCause: readonly { readonly cause: ClientFailure; readonly us: number }[];
 }
 
-/** The statistics of a workload's reads. They survive a crash of the reader, as the application's own metrics would. */
+/** The statistics of a workload's reads. They survive a crash of the client, as the application's own metrics would. */
 export class ReadStats {
   issued = 0;
   failed = 0;
@@ -76,8 +79,8 @@ export class ReadStats {
   }
 
   /**
-   * Returns the current period without a successful read, or null. It grows only while a read is outstanding, since a reader that sends no
-   * reads misses nothing.
+   * Returns the current period without a successful read, or null. It grows only while a read is outstanding, since a client that sends no
+   * reads sees no outage.
    */
   currentOutage(nowUs: number): Outage | null {
     if (this.open === null) return null;

@@ -24,7 +24,7 @@ export interface ReadsSpec extends WorkloadBase, ReadPolicy {
 
 /** A read-only transaction. */
 export interface ReadSpec extends TxnSpec {
-  /** The store whose replica must serve the read, or 0 to let the reader choose. */
+  /** The store whose replica must serve the read, or 0 to let the client choose. */
   readonly pinned: StoreId;
   /** The read policy at the time when the read began. */
   readonly policy: ReadPolicy;
@@ -44,7 +44,7 @@ export class ReadsWorkload extends Workload {
     return this.spec;
   }
 
-  /** True if a stale read would now be from before the run began, and the workload has not ended. */
+  /** True if a stale read must wait, because its timestamp would be from before the run began. False once the workload has ended. */
   isTooEarly(nowUs: number): boolean {
     const { stalenessUs, bounded, endAtUs } = this.spec;
     return !bounded && nowUs < stalenessUs && !this.isOver(endAtUs, nowUs);
@@ -89,7 +89,7 @@ export class ReadsWorkload extends Workload {
   }
 
   override nextDueUs(thread: number, dueUs: number, nowUs: number, rng: () => Rng): number {
-    // `ReaderActor` postpones this timer for as long as it is too early to read.
+    // The run is still younger than the staleness. Return an immediate due time, which `ReaderActor` postpones until reads can begin.
     if (this.isTooEarly(nowUs)) return nowUs + 1;
     return super.nextDueUs(thread, dueUs, nowUs, rng);
   }

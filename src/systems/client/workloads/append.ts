@@ -21,8 +21,8 @@ export interface AppendSpec extends WorkloadBase {
 }
 
 /**
- * The distance between the row ids of lists. It is large, so that a Region boundary between two lists also separates the lists that replace
- * them on rotation.
+ * The distance between the row ids of lists. After every `rotateAfter` transactions, each list is replaced by a new one at the next row id.
+ * The distance is large, so that a Region boundary between two lists also separates their replacements.
  */
 const SPACING = 1_000_000;
 

@@ -78,8 +78,8 @@ export class BankWorkload extends Workload {
   }
 
   /**
-   * True for a configured thread until the accounts are open. They are opened under any load factor, since readers and named transactions
-   * need them.
+   * True for a thread that the load factor did not add, until the accounts are created. They must be created under any load factor, since
+   * read-only clients and the user's transactions need them.
    */
   protected override mustContinue(thread: number): boolean {
     return !this.released && thread < this.threads;
@@ -96,7 +96,7 @@ export class BankWorkload extends Workload {
   private move(purpose: TxnPurpose, reads: readonly string[], program: Program): ThreadStep {
     const { lockTtlMs, asyncCommit, keepAlive, onePc, mode } = this.spec;
     const op: TxnSpec = { op: 'txn', purpose, reads, program, lockTtlMs, asyncCommit, keepAlive, onePc };
-    // A transfer is two statements, and the payer's runs first. So two transfers can deadlock.
+    // A pessimistic transfer locks its accounts in two statements, the payer's first. So two transfers can deadlock.
     const locked: TxnSpec = { ...op, mode, statements: [1, 2] };
     return { type: 'op', op: mode === 'pessimistic' && program.type === 'transfer' ? locked : op };
   }

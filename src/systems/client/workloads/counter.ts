@@ -63,7 +63,10 @@ export class CounterWorkload extends Workload {
     return true;
   }
 
-  /** Returns the next put of an added thread, or of a thread past its plan. It writes increasing values to its keys in turn. */
+  /**
+   * Returns the next put of a thread that the load factor added, or that continues after its planned operations. Such a thread writes
+   * increasing values to its keys in turn.
+   */
   private nextExtraPut(thread: number, opsStarted: number): ThreadStep {
     const { spec, context } = this;
     const { own, copy } = this.originOf(thread);

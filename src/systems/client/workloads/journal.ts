@@ -37,14 +37,14 @@ export class JournalWorkload extends Workload {
   private tables: readonly Table[];
   private version = 0;
   /**
-   * The time of the next schema reload, or Infinity during one. The other threads keep writing meanwhile, so a lock in the job table does
-   * not stop them.
+   * The time of the next schema reload, or Infinity while one thread is reloading. The other threads keep writing meanwhile, so a lock in
+   * the DDL job table does not stop them.
    */
   private reloadAtUs = 0;
   private reloadedAtUs = 0;
   /**
-   * The result of a schema reload, kept until its thread's next step. That step follows without a pause, since a reload is not a statement
-   * of the application.
+   * The result of a schema reload, which looks for a new DDL job. It is kept until the reloading thread picks its next operation. The
+   * thread does so without a pause, since a reload is not a statement of the application.
    */
   private reloaded: 'found a job' | 'up to date' | null = null;
 
@@ -105,7 +105,7 @@ export class JournalWorkload extends Workload {
     const [value = null] = how === 'acked' ? (result as TxnWork).values : [];
     const job = value === null ? null : decodeJob(value);
     this.reloaded = job === null ? 'up to date' : 'found a job';
-    // After a reload finds a job, the next reload is due at once.
+    // After a schema reload finds a DDL job, the next reload is due at once, since more jobs may follow.
     this.reloadAtUs = this.reloadedAtUs + (job === null ? this.spec.reloadUs : 0);
     if (job?.version !== this.version + 1) return;
     this.version = lastSchemaVersionOf(job);

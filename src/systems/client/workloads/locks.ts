@@ -21,12 +21,12 @@ export interface LocksSpec extends WorkloadBase {
 
 export const FREE = 'free';
 
-/** A thread's view of the lock that it competes for. */
+/** What a client thread knows about the lock that it competes for. */
 interface LockView {
   readonly lock: number;
   /** The value that the thread wrote to acquire the lock, or '' if it does not hold it. */
   readonly held: string;
-  /** The expected value of the free lock, which is null before its first holder. */
+  /** The value that the thread expects the lock's key to have while the lock is free. It is null if the key was never written. */
   readonly free: string | null;
   /**
    * After a swap with an unknown outcome, the value that the lock has if the thread holds it; otherwise ''. The thread reads the lock to
@@ -38,7 +38,7 @@ interface LockView {
 export class LocksWorkload extends Workload {
   readonly total = 0;
   private readonly spec: LocksSpec;
-  /** The view of each thread. It is absent until one of the thread's operations has an outcome. */
+  /** By thread, what it knows about its lock. A thread has no entry until one of its operations has an outcome. */
   private views = new Map<number, LockView>();
 
   constructor(spec: LocksSpec, place: WorkloadContext) {

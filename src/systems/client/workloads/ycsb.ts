@@ -31,7 +31,10 @@ export interface YcsbSpec extends WorkloadBase {
 
 /** By mix, the percentage of reads. The rest are updates, inserts (d) or read-modify-writes (f). */
 const READ_PERCENT = { a: 50, b: 95, c: 100, d: 95, f: 50 } as const;
-/** The number of inserts that the popularity table of mix `d` covers. After more inserts, the oldest records are no longer read. */
+/**
+ * The number of inserts that the table of record popularities covers in YCSB workload D. After more inserts, the oldest records are no
+ * longer read.
+ */
 const INSERTS_MAX = 20_000;
 const VALUES_PER_THREAD = 100_000_000;
 const WRITERS_PER_COPY = 100_000;
@@ -51,7 +54,7 @@ export class YcsbWorkload extends Workload {
   private steps: Record<number, Step> = {};
   /** The number of records that exist or are being inserted. */
   private inserted: number;
-  /** The number of records that readers may assume to exist. */
+  /** The number of records that read operations may assume to exist. */
   private readable: number;
   /** The number of operations begun after the load phase. */
   private operationsBegun = 0;
@@ -130,8 +133,8 @@ export class YcsbWorkload extends Workload {
   }
 
   /**
-   * Makes one more record readable after an acknowledged put. This approximates waiting for all earlier inserts, since those in flight are
-   * the newest few.
+   * In YCSB workload D, lets reads choose from one more record after an acknowledged insert. This approximates waiting for all earlier
+   * inserts, since those in flight are the newest few.
    */
   override onEnded(_thread: number, op: OpSpec, how: Ending): void {
     const { mix, records } = this.spec;
