@@ -17,7 +17,7 @@ interface WalWork extends QueuedWork {
   readonly change: Change;
 }
 
-/** A single member both replies to each request and traces its change. */
+/** In a replicated etcd, one member replies to a request and one traces its change. A single member does both. */
 const SINGLE_MEMBER_DUTIES = { replies: true, traces: true } as const;
 
 /**
@@ -99,7 +99,7 @@ export class EtcdActor implements Actor {
     return this.state.leases.all();
   }
 
-  /** Returns etcd's row for the frame; see {@link EtcdState.status}. */
+  /** Returns the summary of etcd that the page shows; see {@link EtcdState.status}. */
   status(electionPrefix: string, nowUs: number): EtcdRow {
     return { ...this.state.status(this.process, electionPrefix, nowUs), insidePd: false };
   }

@@ -103,7 +103,7 @@ export class EtcdMember {
   private readonly options: EtcdMemberOptions;
   private readonly id: PeerId;
   private readonly settings: Settings;
-  /** The random stream from which each start forks a stream for its Raft node. */
+  /** The parent random stream. Each time the member starts, it forks a new stream from this one for its Raft node. */
   private rng: Rng;
   private node: RawNode;
   private state: EtcdState;
@@ -428,7 +428,10 @@ export class EtcdMember {
         this.submit(ask, ctx);
   }
 
-  /** Fails the clients whose requests have timed out. After a long time without a leader, it fails all clients, including watchers. */
+  /**
+   * Sends `etcd.failed` to each client that has a timed-out request, and drops that client's requests and watches. After a long time
+   * without a leader, it does so for all clients, including watchers.
+   */
   private failTimedOut(ctx: ActorContext): void {
     const leaderless = this.ticks - this.leaderlessSince >= LEADERLESS_TIMEOUTS * this.electionTicks;
     const timedOutClients = new Set<ProcessId>();

@@ -18,7 +18,7 @@ import { EtcdStore } from './store.ts';
 
 export const HEADER_BYTES = 40;
 
-/** A change that the log orders. It takes effect, and is answered, once it is durable in the log. */
+/** A change to etcd's keys or leases, as written to the log. It takes effect, and is answered, once it is durable there. */
 export type Change =
   | { readonly type: 'request'; readonly from: ProcessId; readonly request: EtcdGrant | EtcdRevoke | EtcdTxn }
   | { readonly type: 'expire'; readonly lease: number };
@@ -136,8 +136,8 @@ export class EtcdState {
   }
 
   /**
-   * Returns etcd's row for the frame. The winner of the owner election is the key under `electionPrefix` with the smallest create revision;
-   * its value is the capture's id. `nowUs` is the monotonic clock of `process`.
+   * Returns the summary of etcd that the page shows. The winner of TiCDC's owner election is the key under `electionPrefix` with the
+   * smallest create revision; its value is the capture's id. `nowUs` is the monotonic clock of `process`.
    */
   status(process: ProcessId, electionPrefix: string, nowUs: number): Omit<EtcdRow, 'insidePd'> {
     let holder = null;
