@@ -26,7 +26,10 @@ export interface LeaderPreference {
 
 const CHECK_PRIORITY: Timer = { kind: 'pd.check-priority' };
 
-/** The context of the PD or etcd part. It passes messages addressed to this process directly to the other part, without the network. */
+/**
+ * The actor context of a PD server's PD member or embedded etcd member. It passes messages addressed to this process directly to the other
+ * of the two, without the network.
+ */
 class PartContext extends ForwardingContext {
   private readonly peer: LocalMessage['for'];
   private readonly localMessages: LocalMessage[];
@@ -101,7 +104,7 @@ export class PdServer implements Actor {
   }
 
   worked(): void {
-    // Neither PD nor etcd queues work on lanes, so this is never called.
+    // Neither PD nor etcd queues simulated CPU work, so this is never called.
   }
 
   disconnected(peer: ProcessId, ctx: ActorContext): void {

@@ -113,7 +113,8 @@ export class PdActor implements Actor {
     assert(regions.length === leaders.length, 'one leader for each Region');
     for (const region of regions) this.disk.apply({ kind: 'pd.save-region', region });
     for (const record of known?.stores ?? []) this.disk.apply({ kind: 'pd.save-store', record });
-    // Stores do not report that they are Offline, and dead stores report nothing, so every member must start with the store records.
+    // Every PD member must start with the store records, since it cannot learn them: stores do not report that they are Offline, and dead
+    // stores report nothing.
     if (known !== undefined) this.initialDisk = this.disk.clone();
     this.state.bootstrap(regions, leaders, known);
   }
@@ -181,7 +182,7 @@ export class PdActor implements Actor {
 
   private serve(from: ProcessId, message: Message, ctx: ActorContext): void {
     const request = message as PdMessage;
-    // Do not answer readers once the lease has expired, because a new leader may already have announced a later GC safe point.
+    // Do not tell read-only clients the GC safe point once the leader lease has expired: a new leader may have announced a later one.
     if (request.kind === 'pd.get-read-state' && ctx.monotonicUs() >= this.tso.leaseUntilUs) return;
     if (request.kind === 'pd.tso-request') this.tso.onRequest(from, request, ctx);
     else this.service.serve(from, request, ctx);
@@ -221,11 +222,12 @@ export class PdActor implements Actor {
   }
 
   worked(): void {
-    // PD queues no work on lanes, so this is never called.
+    // PD queues no simulated CPU work, so this is never called.
   }
 
   disconnected(peer: ProcessId, ctx: ActorContext): void {
-    // Only etcd's connection has state to recover. Responses use whatever connection exists, and operator steps are resent on heartbeats.
+    // Only a broken connection to etcd needs handling. Responses to other processes use whatever connection exists, and operator steps are
+    // resent on heartbeats.
     if (peer === this.options.etcd) this.election?.onDisconnected(ctx);
   }
 
@@ -247,7 +249,7 @@ export class PdActor implements Actor {
 
   /* ---- leadership ---------------------------------------------------------------------------------- */
 
-  /** Passes on to the election whether this member now leads the embedded etcd. */
+  /** Tells PD's leader election whether this member now leads the embedded etcd (`here`), since only that member may lead PD. */
   onEtcdLeaderChanged(here: boolean, ctx: ActorContext): void {
     if (this.election !== null && this.election.mayLead !== here)
       this.election.onEtcdLeaderChanged(here, ctx);
@@ -306,15 +308,15 @@ export class PdActor implements Actor {
     this.election.stepDown(ctx);
   }
 
-  /** Returns the context for writes: with several members, one that saves to etcd instead of the disk. */
+  /** Returns the actor context through which PD persists its state. With several members, that context saves to etcd instead of the disk. */
   private saving(ctx: ActorContext): ActorContext {
     return this.election === null ? ctx : new SavingContext(ctx, this.election);
   }
 }
 
 /**
- * The timeout for saving the TSO window, in µs per ms of window: 3 × 4/5 of the window (pd: pkg/tso/tso.go, getStorageTimeout;
- * allocator.go, UpdateTSO).
+ * The timeout for saving the TSO window is 3 × 4/5 = 2.4 times the window's length. The factor here also converts ms to µs
+ * (pd: pkg/tso/tso.go, getStorageTimeout; allocator.go, UpdateTSO).
  */
 const SAVE_TIMEOUT_US_PER_MS = 2_400;
 

@@ -26,11 +26,14 @@ export type BalanceScheduler = (info: ClusterInfo, pick: (count: number) => numb
 
 /** The heartbeats in a row for which a Region must be hot before it is moved. */
 const HOT_DEGREE_MIN = 3;
-/** The default of tolerant-size-ratio for leaders: one store may have this many too many, and another this many too few. */
+/** The default of tolerant-size-ratio for leaders. It applies to both stores, so leader counts may differ by twice this number. */
 const LEADER_TOLERANCE = 5;
-/** The size tolerance, in thousandths of the fullest store's Region count. It is at least one Region. */
+/**
+ * The default tolerance for differences in store size, in thousandths of the highest Region count of any store. The result is a number of
+ * average-sized Regions, and at least one.
+ */
 const SIZE_TOLERANCE_PERMILLE = 5;
-/** The weight of replicas that are moving to or from a store. Counting them several times keeps too many moves from starting. */
+/** The factor by which the net size of a store's moves in progress widens the balance tolerance, so that not too many moves start at once. */
 const MOVING_WEIGHT = 5;
 /** Empty Regions are balanced only in a cluster with fewer Regions than this. */
 const EMPTY_MOVES_BELOW = 100;
@@ -112,8 +115,8 @@ const balanceRegion: BalanceScheduler = (info, pick) => {
 };
 
 /**
- * Returns the size tolerance in MiB: the average Region size times tolerant-size-ratio. Without that setting it is one average Region, or
- * more if a store has very many.
+ * Returns the tolerance for differences in store size, in MiB: the average Region size times tolerant-size-ratio. If that is not set, the
+ * tolerance is one average Region, or more if a store has very many Regions.
  */
 function sizeTolerance({ config, regions }: ClusterInfo, mostPeers: number): number {
   const total = regions.reduce((sum, row) => sum + sizeOf(row), 0);
@@ -161,7 +164,7 @@ export function balancers(): readonly (readonly [PdSchedulerName, BalanceSchedul
   ];
 }
 
-/** Returns the `suitable` stores, lowest count first. */
+/** Returns the `suitable` stores in ascending order of their value in `counts`, such as a leader count or a region score. */
 function ranked(
   info: ClusterInfo,
   counts: ReadonlyMap<StoreId, number>,

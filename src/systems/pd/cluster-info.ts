@@ -56,7 +56,7 @@ export interface ClusterInfo {
   /** Returns the assignment of the Region's replicas to placement rules. */
   fit(row: RegionRow): RegionFit<Member>;
   flow(region: RegionId): Flow;
-  /** True if the Region has an operator that one of `priority` would not replace. Without `priority`, true for any operator. */
+  /** True if the Region has an operator that a new operator with `priority` would not replace. Without `priority`, true for any operator. */
   busy(region: RegionId, priority?: Priority): boolean;
   /** True if the store limit allows adding or removing a replica of `sizeMib` now. Without a size, a full-sized replica is assumed. */
   mayChange(kind: LimitKind, store: StoreId, sizeMib?: number): boolean;
@@ -66,7 +66,7 @@ export interface ClusterInfo {
   score(store: StoreId, deltaMib?: number): number;
   /** True if the store is low on space, counting moves in progress as finished. */
   isLowOnSpace(store: StoreId): boolean;
-  /** The time left in which a newly started PD merges nothing, in µs. */
+  /** A newly started PD merges no Regions for a while. This is the rest of that time, in µs. */
   readonly startedLeftUs: number;
   /** Returns the time left until a recently split Region may be merged, in µs. */
   splitLeftUs(region: RegionId): number;
@@ -127,8 +127,8 @@ function add(counts: Map<StoreId, number>, store: StoreId, by: number): void {
 }
 
 /**
- * Fits a Region's replicas to its placement rules. Among equally well placed replicas, it prefers those that are up, staying and caught up,
- * then the leader, then those on emptier stores.
+ * Assigns a Region's replicas to its placement rules. Among equally well placed replicas, it prefers those that are caught up and on a
+ * store that is up and not being emptied, then the leader, then those on emptier stores.
  */
 export function fitOf(info: ClusterInfo, row: RegionRow): RegionFit<Member> {
   const rules = rulesForRange(info.rules, row.region);

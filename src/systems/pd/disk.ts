@@ -14,12 +14,15 @@ export interface StoreRecord {
   readonly zone: string;
   /** The store's labels other than its zone. */
   readonly labels?: Labels | undefined;
-  /** The first process that listened at the store's address. Absent if the address is new. */
+  /**
+   * If the store reuses an earlier store's network address, the first process that listened there, which names the address. Otherwise
+   * absent.
+   */
   readonly address?: ProcessId | undefined;
   readonly disk?: DiskSpec | undefined;
   readonly regionWeight?: number | undefined;
   readonly limits?: StoreLimits | undefined;
-  /** True if `store delete` has lifted the store's limit on removing peers. */
+  /** True if pd-ctl `store delete` has made the store limit for removing peers from this store unlimited. */
   readonly isLifted?: boolean;
   /** True if the store had been down for max-store-down-time when the run began, and has sent no heartbeat since. */
   readonly wasDown?: boolean | undefined;
@@ -27,7 +30,7 @@ export interface StoreRecord {
   readonly leaving?: 'offline' | 'tombstone';
   /** True if an unsafe recovery made the store Tombstone. Regions may still list peers on it. */
   readonly failed?: true;
-  /** True if the store holds only learners, one of every Region, placed by a separate rule. */
+  /** True if the store holds a learner of every Region and no voters. A separate placement rule places those learners. */
   readonly learners?: true;
 }
 

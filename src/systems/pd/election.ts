@@ -136,8 +136,8 @@ export class Election {
   }
 
   /**
-   * Saves `work` in etcd, on the condition that the leader key is still this member's. Without R-TSO-SAVE-GUARDED, the timestamp window is
-   * saved unconditionally.
+   * Saves `work` in etcd, on the condition that the leader key is still this member's. With the rule R-TSO-SAVE-GUARDED off, the timestamp
+   * window is saved unconditionally.
    */
   save(work: PdWork, bytes: number, ctx: ActorContext): void {
     const guarded = work.kind !== 'pd.save-window' || ruleOn(this.options.rules, 'R-TSO-SAVE-GUARDED');
@@ -170,7 +170,7 @@ export class Election {
     this.phase = 'watching';
     this.lease = 0;
     this.leaseUntil = 0;
-    // Clients must not be redirected to this member while etcd cannot name the leader.
+    // Forget that this member was the leader. Otherwise it would redirect clients to itself until etcd names the new leader.
     if (this.leaderNow === this.options.process) this.leaderNow = '';
     for (const [id, purpose] of this.pending) if (purpose.for !== 'save') this.pending.delete(id);
     this.readLeaderKey(ctx);

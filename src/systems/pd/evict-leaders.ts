@@ -12,7 +12,7 @@ import type { RegionRow } from './operators.ts';
 export function evictLeader(store: StoreId, info: ClusterInfo, pick: (count: number) => number): Advice {
   const led = info.regions.filter((row) => row.leaderStore === store);
   if (led.length === 0) return ['rest.no-leaders-left', store];
-  // A running move may depend on the stuck leader, so an eviction replaces it instead of waiting (tikv#17363).
+  // A running operator may depend on the stuck leader, so an eviction replaces that operator instead of waiting for it (tikv#17363).
   const free = led.filter(({ region }) => !info.busy(region.id, PRIORITY.urgent));
   const [busy] = led;
   if (free.length === 0 && busy !== undefined) return ['rest.busy', busy.region.id];

@@ -4,8 +4,9 @@ import type { Member } from './cluster-info.ts';
 import type { RegionRow } from './operators.ts';
 
 /**
- * Caches each Region's fit. Most Regions do not change between rounds, and refitting them took half the time of a large run. The cache is
- * not part of PD's state: an entry is used only while all its inputs are unchanged, so keyframes need not hold it.
+ * Caches each Region's fit, the assignment of its replicas to placement rules. Most Regions do not change between patrol rounds, and
+ * refitting them took half the time of a large run. The cache is not part of PD's state: an entry is used only while all its inputs are
+ * unchanged, so the simulation's saved states (keyframes) need not hold it.
  */
 const FITS = new WeakMap<Region, Entry>();
 
@@ -15,8 +16,8 @@ interface Entry extends Pick<RegionRow, 'leaderStore' | 'pending'> {
 }
 
 /**
- * Returns the Region's fit, from the cache if it is valid. `cacheKey` encodes the stores and the rules. A fit with surplus replicas is
- * not cached, because it also depends on the stores' sizes.
+ * Returns the assignment of the Region's replicas to placement rules (fit), from the cache if that is valid. `cacheKey` encodes the stores
+ * and the rules. A fit with surplus replicas is not cached, because it also depends on the stores' sizes.
  */
 export function cachedFit(
   row: RegionRow,

@@ -7,7 +7,10 @@ import type { GetGcSafePoint } from './msg.ts';
 
 export interface GcTimer {
   readonly kind: 'pd.gc';
-  /** The number of the worker's start that set this timer. Timers from an earlier time as leader are ignored. */
+  /**
+   * How many times the GC worker had been started when it set this timer. It identifies timers of an earlier PD leadership, which are
+   * ignored.
+   */
   readonly round: number;
 }
 

@@ -8,7 +8,7 @@ export interface IdRange {
 
 /**
  * Allocates Region and peer ids that are unique even across crashes. An id is allocated only below a durable bound, and a restarted PD
- * starts at that bound. The next bound is saved when half of a step is left.
+ * starts at that bound. The bound is raised in steps, and the next one is saved once less than half a step of ids is left.
  */
 export class IdAllocator {
   private nextRegion: RegionId;
@@ -16,9 +16,9 @@ export class IdAllocator {
   private regionBound: RegionId;
   private peerBound: PeerId;
   private saving = false;
-  /** The number of Region ids that the last waiting request needs, or 0. */
+  /** The number of Region ids that the last call of `allocate` asked for if it failed, so that the next bound covers them. Otherwise 0. */
   private shortOfRegions = 0;
-  /** The number of peer ids that the last waiting request needs, or 0. */
+  /** The number of peer ids that the last call of `allocate` asked for if it failed, so that the next bound covers them. Otherwise 0. */
   private shortOfPeers = 0;
 
   /** Starts at the bounds found on disk, below which any id may be in use. The `reserved` Region ids are never allocated. */

@@ -51,7 +51,7 @@ function whyNotMerge(row: RegionRow, info: ClusterInfo): PdIdleReason | null {
   if (info.startedLeftUs > 0) return ['rest.pd-started', info.startedLeftUs];
   if (info.splitLeftUs(id) > 0) return ['rest.split-lately', id, info.splitLeftUs(id)];
   if (row.leaderStore === 0) return ['rest.no-leader', id];
-  // Real PD sees sizes in whole MiB. Smaller Regions are compared in bytes, for stories with limits below 1 MiB.
+  // Real PD sees sizes in whole MiB. Here a Region below 1 MiB is compared in bytes, so that scenarios can set merge limits below 1 MiB.
   const bytes = row.bytes < MIB ? row.bytes : sizeOf(row) * MIB;
   if (bytes > maxMergeRegionBytes || row.keys > maxMergeRegionKeys)
     return ['rest.too-large', id, sizeOf(row), row.keys];

@@ -72,7 +72,10 @@ export interface RegisterStore extends Message {
   readonly labels?: Labels;
   /** The store's disk. A real store reports its space in every heartbeat. Here PD computes it from this and the store's replicas. */
   readonly disk?: DiskSpec;
-  /** The first process that listened at the store's address. Absent if the address is new. */
+  /**
+   * If the store reuses an earlier store's network address, the first process that listened there, which names the address. Otherwise
+   * absent.
+   */
   readonly address?: ProcessId | undefined;
   /** True if the store takes only learners, as a columnar store does. (TiFlash itself is marked by the label engine=tiflash.) */
   readonly learners?: true;
@@ -190,7 +193,7 @@ export interface ScanRegionsResponse extends Message {
   readonly failed?: readonly StoreId[];
 }
 
-/** A store's address. `labels` includes the zone, and is set only in a cluster with readers. */
+/** A store's address. `labels` includes the zone, and is set only in a cluster with read-only clients. */
 export type StoreAddress = Pick<RegisterStore, 'store' | 'process' | 'address' | 'labels'>;
 
 /** An administrator's request to create an operator (pd-ctl). It comes from the pseudo process `console`. */
@@ -285,7 +288,7 @@ export interface GetGcSafePointResponse extends Message {
 
 /**
  * Reports the lowest safe ts of a store's replicas, or TS_ZERO if no replica has one. Like `GetReadState` and its response, it is used only
- * in a cluster with readers.
+ * in a cluster with read-only clients.
  */
 export interface ReportSafeTs extends Message {
   readonly kind: 'pd.report-safe-ts';
@@ -295,7 +298,7 @@ export interface ReportSafeTs extends Message {
 
 export interface GetReadState extends Message {
   readonly kind: 'pd.get-read-state';
-  /** The time of the request on the reader's clock. The response repeats it. */
+  /** The time at which the read-only client sent this request, on its own clock. The response repeats it. */
   readonly askedUs: number;
 }
 

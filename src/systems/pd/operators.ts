@@ -28,7 +28,7 @@ export interface RegionRow {
 export interface Operator {
   readonly id: number;
   readonly kind: OperatorKind;
-  /** The Region as it was when the step began. */
+  /** The Region's metadata when the operator's current step began. */
   readonly origin: Region;
   readonly step: Step;
   /** The steps that follow `step`. */

@@ -18,7 +18,10 @@ import { checkRules } from './rule-checker.ts';
 export interface PatrolTimer {
   /** `pd.patrol` runs checkers and schedulers. `pd.schedule` runs only the schedulers, between two patrols. */
   readonly kind: 'pd.patrol' | 'pd.schedule';
-  /** The number of the patrol's start that set this timer, so that a stopped and restarted patrol does not run twice. */
+  /**
+   * How many times the patrol had been started when it set this timer. Timers from before a restart are ignored, so that only one loop
+   * runs.
+   */
   readonly round: number;
 }
 
@@ -130,7 +133,7 @@ export class Patrol {
       return;
     }
     picture.refresh(around, nowUs);
-    // Within a round only new operators change the view, so it is rebuilt only when their number changes.
+    // Within a patrol round only new operators change `clusterInfo`, so it is rebuilt only when the number of operators changes.
     let clusterInfo = picture.info(around, nowUs);
     const info = (): ClusterInfo => {
       if (clusterInfo.operators.length !== around.scheduler.running)

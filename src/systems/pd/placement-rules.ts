@@ -14,7 +14,10 @@ export interface Placement {
 
 export const BY_ZONE: Placement = { isolation: { locationLabels: ['zone'] } };
 
-/** Returns the current placement rules. A configured default rule keeps its own count until max-replicas is set at run time (`changed`). */
+/**
+ * Returns the current placement rules. If the configured rules include the default rule, it keeps its own replica count until max-replicas
+ * is set at run time, which `changed` indicates.
+ */
 export function rulesNow(
   { rules, isolation, leaderZone }: Placement,
   maxReplicas: number,

@@ -5,11 +5,14 @@ import type { GetReadState, GetReadStateResponse } from './msg.ts';
 import { ANSWER_BYTES } from './msg.ts';
 import type { RegionRow } from './operators.ts';
 
-/** The PD leader's in-memory state for readers: the lowest safe ts, and the GC safe points that are still withheld from the stores. */
+/**
+ * The PD leader's in-memory state for read-only clients: the lowest safe ts, and the GC safe points that these clients can already learn of
+ * but that are still withheld from the stores.
+ */
 export class ReaderService {
   readonly reported = new Map<StoreId, Ts>();
   private lowest = TS_ZERO;
-  /** The GC safe points announced to readers, oldest first. The first may already have been released to the stores. */
+  /** The GC safe points announced to read-only clients, oldest first. The first may already have been released to the stores. */
   private announced: readonly { readonly ts: Ts; readonly atUs: number }[] = [];
 
   constructor(readonly gcNoticeUs: number) {}
@@ -30,12 +33,15 @@ export class ReaderService {
     return this.lowest;
   }
 
-  /** Records the time from which readers can learn of this GC safe point. */
+  /** Records a new GC safe point, and the time from which read-only clients can learn of it. */
   announce(ts: Ts, atUs: number): void {
     this.announced = [...this.announced, { ts, atUs }];
   }
 
-  /** Returns the newest safe point announced at least `gcNoticeUs` ago. By now every reader has learned of it or has stopped reading. */
+  /**
+   * Returns the newest GC safe point announced at least `gcNoticeUs` ago, and forgets older ones. The stores may use it, since by now every
+   * read-only client has learned of it or has stopped reading.
+   */
   safePointForStores(nowUs: number): Ts {
     const index = this.announced.findLastIndex(({ atUs }) => atUs + this.gcNoticeUs <= nowUs);
     if (index < 0) return TS_ZERO;

@@ -15,7 +15,7 @@ export interface Survivor extends PeerReport {
 export type Plan =
   /** Destroys TiFlash replicas that would otherwise become force leaders. */
   | { readonly stage: 'destroy-tiflash'; readonly peers: readonly Survivor[] }
-  /** Forces leaders. `absent` lists the surviving stores that should have a replica of the Region but have none. */
+  /** Makes these replicas force leaders. `absent` lists the surviving stores that should have a replica of the Region but have none. */
   | { readonly stage: 'force'; readonly leaders: readonly (Survivor & { absent: readonly StoreId[] })[] }
   | { readonly stage: 'destroy'; readonly peers: readonly Survivor[] }
   | { readonly stage: 'create'; readonly holes: readonly KeyRange[] }
@@ -87,7 +87,7 @@ export function planOf(peers: readonly Survivor[], failed: readonly StoreId[]): 
   if (obsolete.length > 0) return { stage: 'destroy', peers: obsolete };
 
   const holes = holesOf(newest.all().map(({ region }) => region));
-  // A replica that lags may be about to apply the split that fills the hole.
+  // Wait while any replica overlaps a gap in the key space, because it may be lagging and about to apply the split that fills the gap.
   if (peers.some(({ region }) => holes.some((hole) => rangesOverlap(hole, region)))) return { stage: 'wait' };
   if (holes.length > 0) return { stage: 'create', holes };
   const leaderRowOf = (row: Survivor) => members(row.region).find(({ leads }) => leads) ?? row;

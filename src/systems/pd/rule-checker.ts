@@ -11,7 +11,10 @@ import type { Order } from './msg.ts';
 import type { RegionRow } from './operators.ts';
 import type { StoreFacts } from './store-stats.ts';
 
-/** The fits in which the checker found nothing wrong. The result has the same inputs as the fit, so it holds while the fit is cached. */
+/**
+ * The assignments of replicas to placement rules (fits) in which the checker found nothing wrong. That verdict depends on the same inputs
+ * as the fit, so it holds while the fit is cached.
+ */
 const SATISFIED_FITS = new WeakSet<RegionFit<Member>>();
 
 /** The inputs shared by all checks of one Region. */
@@ -19,7 +22,7 @@ interface Check {
   readonly row: RegionRow;
   readonly info: ClusterInfo;
   readonly fit: RegionFit<Member>;
-  /** The stores that could receive a replica, including those that are at their limit or disconnected for now. */
+  /** The stores that could receive a replica, including those that are at their store limit or disconnected for now. */
   readonly stores: readonly StoreFacts[];
 }
 
@@ -47,7 +50,7 @@ export function checkRules(row: RegionRow, info: ClusterInfo): Advice {
   const full = others.filter(({ store }) => info.isLowOnSpace(store));
   const stores = others.filter((each) => !full.includes(each));
   const advice = checkFit({ row, info, fit, stores });
-  // Do not cache the result while a store is full: it may have room later, and isolate a replica better.
+  // Do not cache the verdict while a store is low on space: it may have room later, and then offer a replica better isolation.
   if (advice === null && full.length === 0) SATISFIED_FITS.add(fit);
   if (advice === null || !lacksStore(advice)) return advice ?? ['rest.nothing-wrong'];
   const neededStore = full.find(
@@ -63,7 +66,8 @@ function lacksStore(advice: Advice | null): boolean {
 /** Runs the checks on a Region's fit. Returns null if nothing is wrong. */
 function checkFit(check: Check): Advice | null {
   const orphans = checkOrphans(check);
-  // PD looks at the store limit only after the checker has chosen, so a removal that has to wait holds up everything else.
+  // PD checks the store limit only after the checker has chosen an operator. So a surplus replica whose removal waits for the limit holds
+  // up all other repairs of the Region.
   if (orphans !== null && (isProposal(orphans) || orphans[0] === 'rest.store-limit')) return orphans;
   // A rule that cannot be satisfied does not block the other rules.
   let reason: Advice | null = null;
@@ -85,7 +89,8 @@ function propose(row: RegionRow, step: Proposal['step'], says: Proposal['says'])
 }
 
 /**
- * Calls `act` with the store in `best` that has the lowest region score. If all are at their limit or disconnected, returns why PD waits.
+ * Calls `act` with the available store in `best` that has the lowest region score. If `best` is empty, or each store is at its store limit
+ * or disconnected, returns why PD waits.
  */
 function onBest({ row, info }: Check, best: readonly StoreFacts[], act: (to: StoreFacts) => Advice): Advice {
   const [first] = best;
@@ -127,7 +132,7 @@ function promote(row: RegionRow, { store, peer, pending }: Member): Advice {
   return propose(row, step, ['operator.promote-learner', row.region.id, store]);
 }
 
-/** Handles replicas that no rule needs. One is kept as a spare while a needed replica is missing, disconnected or lagging. */
+/** Handles replicas that no placement rule needs. One is kept as a spare while a needed replica is missing, disconnected or lagging. */
 function checkOrphans(check: Check): Advice | null {
   const { row, fit } = check;
   const { fits, orphans } = fit;
@@ -167,7 +172,7 @@ function checkLearners(check: Check, { wrongRole }: RuleFit<Member>): Advice | n
 function checkLost(check: Check, own: RuleFit<Member>): Advice | null {
   const { row, stores } = check;
   const down = own.replicas.find(({ state }) => state === 'down');
-  // PD tries only the first such replica, and sorts those on live stores first (pd: pkg/schedule/placement/fit.go).
+  // PD tries to replace only the first down or Offline replica, and sorts those on live stores first (pd: pkg/schedule/placement/fit.go).
   const replicaToReplace =
     own.replicas.find(({ leaving, state }) => leaving && state === 'up') ??
     down ??

@@ -22,7 +22,10 @@ const STEP_BYTES = 160;
 export interface OperatorTimer {
   readonly kind: 'pd.operator-timeout';
   readonly operator: number;
-  /** The number of steps after the timed one. It identifies the step, so that a stale timer is ignored. */
+  /**
+   * The number of the operator's steps that follow the step that this timer is for. It identifies that step, so that a stale timer is
+   * ignored.
+   */
   readonly left: number;
 }
 
@@ -259,7 +262,7 @@ export class Scheduler {
     if (step.type === 'merge') {
       const target = world.regions.table.byId(step.target.id);
       if (target === null) return ['cancel.region-gone', step.target.id];
-      // A merge needs both Regions' replicas on the same stores, so the source's move first.
+      // A merge needs both Regions' replicas on the same stores, so first move the source's replicas to the target's stores.
       const first = this.changed(row, changesTowards(row.region, target.region), world);
       return isPlan(first) ? [...first, { type: 'merge', target: target.region }] : first;
     }
@@ -325,7 +328,7 @@ export class Scheduler {
   }
 }
 
-/** True if `planned` is a list of steps. Steps are objects, while a statement starts with a string id. */
+/** True if `planned` is a list of operator steps, not a reason to cancel. Steps are objects, while a reason starts with a string id. */
 function isPlan(planned: readonly Step[] | CancelStatement): planned is readonly Step[] {
   return typeof planned[0] !== 'string';
 }

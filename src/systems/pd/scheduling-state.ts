@@ -24,7 +24,10 @@ import type { DownTimer, StoreState } from './store-stats.ts';
 
 /** A new PD leader schedules nothing until this share of the Regions has reported. */
 const COLLECT_FACTOR = 0.9;
-/** The longest wait for those reports, in timeouts of an operator step (5 min by default). */
+/**
+ * The longest time that a new PD leader waits for Region heartbeats before it schedules, as a multiple of an operator step's timeout. By
+ * default that gives 5 min.
+ */
 const COLLECT_STEPS = 5;
 
 /** The other parts of PD from which a view of the cluster is built. */
@@ -165,7 +168,7 @@ export class SchedulingState {
     return this.prepared;
   }
 
-  /** Prepares a round: drops statistics of removed Regions and old splits, and updates which store counts as slow. */
+  /** Prepares a patrol round: drops statistics of removed Regions and old splits, and updates which store counts as slow. */
   refresh(schedulingContext: SchedulingContext, nowUs: number): void {
     for (const region of this.flow.regions())
       if (schedulingContext.world.regions.table.byId(region) === null) this.flow.forget(region);

@@ -36,7 +36,7 @@ export type PdSettings = Pick<SystemConfig, 'pd'> & {
   readonly reservedRegionIds?: IdRange;
   readonly store?: Pick<SystemConfig['store'], 'regionSplitBytes'>;
   readonly placement?: Placement;
-  /** The settings for readers. Present only in a cluster with readers. */
+  /** The settings with which PD serves read-only clients. Present only in a cluster that has such clients. */
   readonly readers?: Pick<SystemConfig['reads'], 'gcNoticeUs'>;
 };
 

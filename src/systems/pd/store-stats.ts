@@ -48,7 +48,7 @@ const SMALL_SHARE = 5;
 
 type Entry = Pick<StoreRecord, 'store' | 'wasDown' | 'limits' | 'isLifted'>;
 
-/** Returns the time that a store limit takes to allow one more Region, in µs. */
+/** Returns the time in which a store limit's token bucket refills by enough to add or remove one full-sized replica, in µs. */
 function regionUsOf(kind: LimitKind, { limits, isLifted }: Entry, config: PdConfig): number {
   if (kind === 'remove' && isLifted === true) return 0;
   const storeLimit = kind === 'add' ? limits?.addPeer : limits?.removePeer;
@@ -101,7 +101,7 @@ export class StoreStats {
     return sinceUs + config.maxStoreDownUs - nowUs;
   }
 
-  /** Returns the facts of the stores that may have replicas, in order of id. */
+  /** Returns the liveness, labels and slow score of each store that may have replicas, in order of id. */
   facts(
     records: readonly StoreRecord[],
     evicted: readonly StoreId[],
@@ -139,8 +139,8 @@ export class StoreStats {
   }
 
   /**
-   * Returns how much of a store limit a replica uses, as time. Removing one from a store that is down costs at most as much as a small
-   * Region (pd: pkg/schedule/operator/step.go, RemovePeer.Influence).
+   * Returns the cost of adding or removing a replica, as the time that the store limit's token bucket takes to refill. Removing one from a
+   * store that is down costs at most as much as a small Region (pd: pkg/schedule/operator/step.go, RemovePeer.Influence).
    */
   private costUs(kind: LimitKind, record: Entry, sizeMib: number, nowUs: number, config: PdConfig): number {
     if (sizeMib <= EMPTY_MIB) return 0;

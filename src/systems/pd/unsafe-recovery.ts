@@ -143,7 +143,8 @@ export function onReports(
     case 'wait':
       break;
     case 'done':
-      // PD may remember epochs and terms that no survivor has reached, and would take their heartbeats for stale.
+      // Reset PD's Region records. They may have epochs and terms that no surviving replica has reached, so PD would drop the survivors'
+      // heartbeats as stale.
       pd.regions.reset(
         (region) => !survives(region, failed),
         plan.regions.map(({ region, store: storeId, leads }) => ({
@@ -163,7 +164,10 @@ function isColumnar(store: StoreId, stores: StoreRegistry): boolean {
   return stores.isTiFlash(store) || stores.get(store)?.learners === true;
 }
 
-/** Creates an empty Region with one replica in each hole. If no ids are available, the next round tries again. */
+/**
+ * Creates an empty Region with one replica for each key range that no Region covers. If no ids are available, the recovery's next round
+ * tries again.
+ */
 function create(
   holes: readonly KeyRange[],
   hosts: readonly StoreId[],
@@ -175,7 +179,8 @@ function create(
   trace(['recovery.created', holes.map(formatKeyRange).join(', ')], ctx);
   holes.forEach((hole, i) => {
     const storeId = hosts[i % hosts.length] ?? 0;
-    // Real PD starts at version 1. Here, records of earlier Regions stay in PD's storage and would supersede that version.
+    // Real PD gives the new Region epoch version 1. Here it needs a higher one, because the records of earlier Regions in this range stay
+    // in PD's storage and would supersede it.
     const knownRows = pd.regions.table.scan(hole.startKey, hole.endKey, Infinity);
     const version = knownRows.reduce((highest, { region }) => Math.max(highest, region.epoch.version), 0) + 1;
     const region: Region = {
