@@ -20,7 +20,7 @@ interface Batch {
 export class BatchList {
   private batches: Batch[] = [];
   private unused = 0;
-  /** Batches that start below this timestamp still have to be cleared. Used only without R-CLEAR-INSERT-ATOMIC. */
+  /** A flush has yet to discard the batches that start below this timestamp. Used only with the rule R-CLEAR-INSERT-ATOMIC off. */
   private clearBelow = 0;
   private readonly capacity: number;
   private readonly rules: RuleSet;
@@ -82,7 +82,9 @@ export class BatchList {
     this.clearBelow = 0;
   }
 
-  /** Discards the old batches after a flush that did not clear them together with its insert. */
+  /**
+   * Discards the batches from before the last flush. Needed only with the rule R-CLEAR-INSERT-ATOMIC off, when `push` leaves them in place.
+   */
   finishClear(): void {
     while (this.batches.length > 0 && (this.batches[0] as Batch).next < this.clearBelow) this.dropOldest();
     this.clearBelow = 0;

@@ -10,18 +10,18 @@ import { BatchList } from './batch-list.ts';
 export interface TsoCall {
   readonly id: number;
   readonly count: number;
-  /** True if the timestamps that are cached now must not be issued after the response. */
+  /** True if the store must discard its cached timestamps when PD responds, so that it issues only newer ones from then on. */
   readonly flush: boolean;
 }
 
-/** The result of one `requestRenew` call that named a waiter. */
+/** The result of one `requestRenew` call whose caller waits for the new timestamps. */
 export interface EndedRenew {
   /** The waiter id that was passed to `requestRenew`. */
   readonly waiter: number;
   readonly flush: boolean;
   /**
-   * After a successful flush, a timestamp of the new batch, for `update_max_ts`. Null after a failure or a plain renew (call `getTs`
-   * again).
+   * After a successful flush of the cache, a timestamp of the new batch, for `update_max_ts`. Null after a failure, and after a renewal
+   * without a flush, whose caller should call `getTs` again.
    */
   readonly ts: Ts | null;
   /** The reason for the failure, or null on success. */
@@ -30,7 +30,7 @@ export interface EndedRenew {
 
 /** The effects of a finished call to PD. */
 export interface RenewOutcome {
-  /** The requests that this call finished, in the order in which they were made. */
+  /** The `requestRenew` calls that this request to PD has finished, oldest first. */
   readonly ended: readonly EndedRenew[];
   /** The result of a flush, traced as `ts.flushed` or `ts.flush-failed`. Null if the call was not a flush. */
   readonly flush: 'flushed' | 'failed' | null;
@@ -38,7 +38,7 @@ export interface RenewOutcome {
   readonly firstTs: Ts;
   /** The reason that no batch was added, or null on success. */
   readonly error: NoTimestampReason | null;
-  /** The next call to send, for the requests that were queued meanwhile, or null. */
+  /** The next request to send to PD, which serves the `requestRenew` calls that were queued meanwhile, or null. */
   readonly next: TsoCall | null;
 }
 
@@ -86,7 +86,10 @@ export class BatchTsoProvider {
   private hasFailed = false;
   /** The number of renew intervals for which timestamps are cached ahead. It is also the most batches that the cache holds. */
   readonly cacheMultiplier: number;
-  /** True if timestamps are cached. If false, a call requests only what its waiters need, so that none are left over. */
+  /**
+   * True if timestamps are cached. If false, the store requests from PD only as many as its waiting callers need, so that none are left
+   * over.
+   */
   caches = true;
   /** The most queued requests that one call to PD serves. The store sets this when it starts. */
   mergeMax = Infinity;
@@ -169,7 +172,7 @@ export class BatchTsoProvider {
     return this.issued;
   }
 
-  /** The call in flight, or null. */
+  /** The timestamp request to PD that is in flight, or null. */
   get outstanding(): TsoCall | null {
     return this.call;
   }

@@ -28,7 +28,7 @@ export class SlowProvider {
     return first.ts;
   }
 
-  /** Records the batch size that a call made now is expected to have. */
+  /** Records how many timestamps the model expects `call`, a new request to PD, to ask for. */
   asked(call: TsoCall): void {
     if (this.sizes.has(call.id)) return;
     let size = this.usage * this.multiplier;
@@ -42,7 +42,7 @@ export class SlowProvider {
     return this.sizes.get(call.id);
   }
 
-  /** Ends a call. `last` is the last granted timestamp, or null if the call failed. */
+  /** Applies the outcome of a request to PD to the model's cache. `last` is the last granted timestamp, or null if the request failed. */
   end(call: TsoCall, last: number | null): void {
     const old = this.cached;
     if (call.flush) this.cached = [];

@@ -4,7 +4,10 @@ import { ruleOn } from '../../model/config.ts';
 import type { Ts } from '../../model/ts.ts';
 import { LOGICAL_PER_TICK, TS_ZERO, composeTs } from '../../model/ts.ts';
 
-/** PD ignores clock advances up to this size, and saves a new bound when it is this close to the old one (pd: pkg/tso/tso.go). */
+/**
+ * PD ignores clock advances of up to this many ms. It also saves a new upper bound for timestamps once the physical time is this close to
+ * the saved bound (pd: pkg/tso/tso.go).
+ */
 export const TSO_GUARD_MS = 1;
 
 /**
@@ -66,7 +69,8 @@ export class TsoAllocator {
 
   /**
    * Starts to issue timestamps above the durable bound `savedMs`. Returns a new bound to persist, and serving begins once that is durable.
-   * Without R-TSO-CLEAR, the state of an earlier leadership can survive. It is then reused without a save, and the result is null.
+   * With the rule R-TSO-CLEAR off, the in-memory time of an earlier leadership can survive. That time is then reused without a save, and
+   * the result is null.
    */
   begin(wallMs: number, savedMs = this.savedBoundMs): number | null {
     assert(!this.active && this.saving === null, 'the allocator begins once in a reign');
@@ -78,7 +82,7 @@ export class TsoAllocator {
     this.savedBoundMs = savedMs;
     const next = syncFirst && wallMs - savedMs < TSO_GUARD_MS ? savedMs + 1 : wallMs;
     if (!syncFirst) {
-      // Without R-TSO-SYNC-FIRST, serving starts from the in-memory time or the wall clock, without regard to the saved bound.
+      // With the rule R-TSO-SYNC-FIRST off, serving starts at once from the in-memory time or the wall clock, ignoring the saved bound.
       if (this.physical === 0) this.physical = Math.max(1, next);
       this.active = true;
     }
@@ -95,8 +99,8 @@ export class TsoAllocator {
   }
 
   /**
-   * Models the update loop's last tick after leadership was lost. With R-TSO-SYNC-FIRST it does nothing. Without that rule, it sets the
-   * in-memory time that was just zeroed (pd#4885).
+   * Models the update loop's last tick after leadership was lost. With the rule R-TSO-SYNC-FIRST on, it does nothing. With the rule off, it
+   * sets the in-memory time that was just zeroed (pd#4885).
    */
   strayTick(wallMs: number): void {
     if (this.active || ruleOn(this.rules, 'R-TSO-SYNC-FIRST')) return;
