@@ -16,7 +16,7 @@ import { narrateRun } from '../../src/ui/narration/testing.ts';
 import { compareRuns } from '../../src/ui/state/comparison.ts';
 import { flowAt } from '../flow/acted.ts';
 import { smallOf, withLightLoad } from '../light.ts';
-import { TEST_ALL } from '../matrix.ts';
+import { partOf, TEST_ALL } from '../matrix.ts';
 import { valueOf } from '../page/tab.ts';
 import { RUN_KINDS } from '../run-kinds.ts';
 import type { RunKind, RunKindName } from '../run-kinds.ts';
@@ -271,6 +271,10 @@ describe.each(RUN_KINDS)('in $name', (kind) => {
   const { name, busy } = kind;
   const scenario = withFullAccounts(TEST_ALL ? kind.scenario : lightened(kind.scenario));
 
+  // Without `TEST_ALL=1`, clicks and comparisons take turns among the kinds of run.
+  const hasClick = partOf(RUN_KINDS, 2).includes(kind);
+  const [clickSeeds, compareSeeds] = [hasClick ? SEEDS : [], TEST_ALL || !hasClick ? SEEDS : []];
+
   test.each(SEEDS)('the table of a random range agrees with the trace (seed %i)', (seed) => {
     const run = recorded({ ...scenario, seed });
     // A transaction's commit tells when it began, so the trace goes on.
@@ -279,26 +283,29 @@ describe.each(RUN_KINDS)('in $name', (kind) => {
     if (name.startsWith('a bank')) expect(run.engine.measureRange(busy).abortedAttempts).toBeGreaterThan(0);
   });
 
-  test.each(SEEDS)('so do the sentence about a random click, and the ranges around it (seed %i)', (seed) => {
-    const rng = Rng.fromSeed(seed + name.length);
-    const story = { ...scenario, seed };
-    const run = recorded(story);
-    const { engine } = run;
-    const firstFailureAt = story.commands.find((each) => /kill|fault/.test(each.do))?.at ?? busy.to;
-    engine.advance(rng.between(busy.from, Math.min(busy.to, firstFailureAt)), Infinity, true);
-    const offered = clicksIn(run);
-    click(run, must(offered[rng.below(offered.length)], 'a click'));
-    expectTrueSentence(run, story, 2 * electionUs(story));
-    const end = engine.at - electionUs(story);
-    expectTrueRanges(run, rng, end);
-    // The same after a seek, where the run stands at the range's end.
-    const range = { from: 0, to: rng.between(busy.from, end) };
-    const before = engine.measureRange(range);
-    engine.seek(range.to);
-    expect(engine.measureRange(range)).toEqual(before);
-  });
+  test.each(clickSeeds)(
+    'so do the sentence about a random click, and the ranges around it (seed %i)',
+    (seed) => {
+      const rng = Rng.fromSeed(seed + name.length);
+      const story = { ...scenario, seed };
+      const run = recorded(story);
+      const { engine } = run;
+      const firstFailureAt = story.commands.find((each) => /kill|fault/.test(each.do))?.at ?? busy.to;
+      engine.advance(rng.between(busy.from, Math.min(busy.to, firstFailureAt)), Infinity, true);
+      const offered = clicksIn(run);
+      click(run, must(offered[rng.below(offered.length)], 'a click'));
+      expectTrueSentence(run, story, 2 * electionUs(story));
+      const end = engine.at - electionUs(story);
+      expectTrueRanges(run, rng, end);
+      // The same after a seek, where the run stands at the range's end.
+      const range = { from: 0, to: rng.between(busy.from, end) };
+      const before = engine.measureRange(range);
+      engine.seek(range.to);
+      expect(engine.measureRange(range)).toEqual(before);
+    },
+  );
 
-  test.each(SEEDS)('and so does Compare (seed %i)', async (seed) => {
+  test.each(compareSeeds)('and so does Compare (seed %i)', async (seed) => {
     const [set, figure] = VARIANTS[name];
     const doc = withFullAccounts({ ...scenario, seed }, set.endsWith('pessimistic'));
     const effects = await expectTrueComparison({ ...kind, scenario: doc }, set);

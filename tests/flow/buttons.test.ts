@@ -9,6 +9,7 @@ import { isFlowWorthDrawing } from '../../src/ui/messages/flow/action.ts';
 import type { FlowDiagram } from '../../src/ui/messages/flow/columns.ts';
 import { flowToMermaid } from '../../src/ui/messages/flow/mermaid.ts';
 import { acted, buttonsOf, clickButton, flowAt } from './acted.ts';
+import { partOf } from '../matrix.ts';
 
 const [MS, S] = [1_000, 1_000_000];
 
@@ -102,7 +103,7 @@ function barAfter({ columns }: FlowDiagram, words: string): string | undefined {
     .findLast(({ lane }) => step.is === 'step' && lane === step.lane)?.words;
 }
 
-describe.each(DESIGNS)('in %s', (id, at, buttons) => {
+describe.each(partOf(DESIGNS, 2))('in %s', (id, at, buttons) => {
   const story = storyOf(id);
   test.each(Object.entries(buttons))(
     '%s shows its exchange without the workload, or gives way',

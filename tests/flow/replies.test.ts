@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { messageSummarizer } from '../../src/engine/flow/index.ts';
 import { messageContentLabel } from '../../src/ui/messages/labels.ts';
 import { engineOf } from '../figures/moment.ts';
+import { partOf } from '../matrix.ts';
 import { RUN_KINDS } from '../run-kinds.ts';
 
 /** Reads a message as JSON text, so that this test shares no field path with the labels. */
@@ -39,7 +40,7 @@ const MET: Readonly<Record<string, readonly string[]>> = {
 };
 const STRIDE_US = 500_000;
 
-test.each(RUN_KINDS)('labels and names are true in $name', ({ name, scenario, busy }) => {
+test.each(partOf(RUN_KINDS, 2))('labels and names are true in $name', ({ name, scenario, busy }) => {
   const engine = engineOf(scenario);
   const summarize = messageSummarizer();
   const [labels, wrong] = [new Set<string>(), new Set<string>()];

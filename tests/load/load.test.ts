@@ -168,7 +168,7 @@ describe('the factor on the load', () => {
   });
 });
 
-test.each(partOf(RUN_KINDS, 2))(
+test.each(partOf(RUN_KINDS))(
   'random loads between kills and cuts keep every check, the rate and the backlog in $name',
   ({ name, scenario, busy }) => {
     const rng = Rng.fromSeed(SEED).fork(name);

@@ -20,7 +20,7 @@ import { isButtonDisabled, type ActionButtonVerbId } from '../../src/ui/narratio
 import { withAndWithoutActionRows } from '../../src/ui/narration/with-and-without-table.ts';
 import { targetBarWords } from '../../src/ui/stage/target-bar-words.ts';
 import { briefDuration, secondsWithTenths } from '../../src/ui/strings/format.ts';
-import { drawsOf } from '../matrix.ts';
+import { drawsOf, partOf } from '../matrix.ts';
 import { openTab, type TestTab } from '../page/tab.ts';
 
 /** Presses the designs' buttons as a user would, and holds what the page says against the trace of the same document. */
@@ -155,7 +155,7 @@ const STORIES = [
   'dr-gc-too-short',
 ] as const;
 
-describe.each(STORIES)('in %s', (story) => {
+describe.each(partOf(STORIES, 2))('in %s', (story) => {
   const isOfDisaster = story.startsWith('dr-');
   const seeds = Array.from({ length: drawsOf(isOfDisaster ? 6 : 3) }, (_, i) => i + 1);
 
