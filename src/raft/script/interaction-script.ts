@@ -209,8 +209,8 @@ function whyDirect(cluster: Cluster, directive: Directive): void {
 }
 
 /**
- * Runs `send-broadcast 1 2 term=3 log=3/5 commit=6`: injects a leader's `MsgBroadcast` to an agent. Each input line is an entry (`3/6
- * text`) or a target with its previous entry (`to 4 3/7`).
+ * Runs `send-broadcast 1 2 term=3 log=3/5 commit=6`: injects a leader's `MsgBroadcast` into the follower that forwards it. Each
+ * input line is an entry (`term/index text`), or a peer to forward to, with its previous entry (`to 4 3/7`).
  */
 function sendBroadcast(cluster: Cluster, directive: Directive): void {
   const [from, to] = idsOf(directive);

@@ -66,7 +66,7 @@ export class PdDisk {
   savedMs = 0;
   /** The durable bound of Region ids: any id below it may have been allocated. */
   regionBound: RegionId;
-  /** The durable bound of peer ids. */
+  /** The durable upper bound of peer ids: any id below it may have been allocated. */
   peerBound: number;
   regions = new RegionTable<{ readonly region: Region }>();
   stores = new Map<StoreId, StoreRecord>();

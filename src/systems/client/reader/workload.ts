@@ -89,7 +89,7 @@ export class ReadsWorkload extends Workload {
   }
 
   override nextDueUs(thread: number, dueUs: number, nowUs: number, rng: () => Rng): number {
-    // The run is still younger than the staleness. Return an immediate due time, which `ReaderActor` postpones until reads can begin.
+    // A stale read's ts would precede the run's start. Return an immediate due time, which `ReaderActor` postpones until reads can begin.
     if (this.isTooEarly(nowUs)) return nowUs + 1;
     return super.nextDueUs(thread, dueUs, nowUs, rng);
   }

@@ -35,7 +35,7 @@ export class Job {
    * up from its upstream views' logs.
    */
   joined = false;
-  /** True while the graphs of the view's upstream views get no barriers, so that the view can join them. */
+  /** True while the meta node holds back the barriers of this view's upstream views, so that the view can catch up and then share them. */
   merging = false;
   /** The view's barriers in flight, oldest first. */
   pending: InFlightBarrier[] = [];

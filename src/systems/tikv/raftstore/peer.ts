@@ -129,7 +129,7 @@ export class Peer {
   asleep = false;
   /** A follower's hibernation state, with TiKV's names. See `hibernate.ts`. */
   groupState: 'ordered' | 'idle' | 'pre-chaos' | 'chaos' = 'ordered';
-  /** The number of ticks that this follower skipped while it was stopped. */
+  /** The number of Raft ticks that this follower skipped while it was idle or hibernating. */
   missedTicks = 0;
   raft: RawNode;
   /** The snapshot transfers in progress, by receiving peer. */
