@@ -107,7 +107,7 @@ test('an unsafe recovery is told by the writes that it loses, and lost disks are
   };
   const busy = () => Object.assign(startEngine(), { findRule: () => Promise.resolve(verdict) });
   expect(await runWithAndWithoutRule(busy, null, scenario)).toMatchObject({
-    value: { damage: both.violation },
+    value: { violation: both.violation },
   });
 });
 
