@@ -165,3 +165,18 @@ test('the fourth button cuts off a reader’s zone only without captures, and wi
     fourth({ ...FRAME, captures: fromPartial<Frame['captures']>([{ process: 'capture-a', spans: [] }]) }),
   ).toBe('kill');
 });
+
+test('Merge says beforehand that a Region or its neighbour has a learner', () => {
+  const pd = fromPartial<Frame['pd']>([
+    { process: 'pd-1', cluster: 'upstream', leader: true, operators: [] },
+  ]);
+  const processes = fromPartial<Frame['processes']>([{ id: 'pd-1', health: 'up' }]);
+  const mergeWithLearnerIn = (id: number) => {
+    const regions = FRAME.regions.map((row) => (row.id === id ? { ...row, learners: 1 } : row));
+    const verbs = defaultActionButtonVerbs({ ...FRAME, pd, processes, regions }, regions[0], null, undefined);
+    return verbs.find((verb) => verb.id === 'merge');
+  };
+  expect(mergeWithLearnerIn(1)).toMatchObject({ action: null, why: 'Region 1 has a learner' });
+  expect(mergeWithLearnerIn(2)).toMatchObject({ action: null, why: 'Region 2 has a learner' });
+  expect(mergeWithLearnerIn(3)?.action).toEqual({ do: 'mergeRegion', region: 1, target: 2 });
+});

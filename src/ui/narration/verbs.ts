@@ -112,7 +112,10 @@ export function defaultActionButtonVerbs(
   const neighbour =
     regions.find((other) => rangesTouch(region, other)) ??
     regions.find((other) => rangesTouch(other, region));
-  const neighbourObstacle = neighbour === undefined ? why.noNeighbour : obstacleIn(neighbour);
+  const mergeObstacle =
+    neighbour === undefined
+      ? why.noNeighbour
+      : (obstacleIn(neighbour) ?? learnerObstacleOf(frame, [region, neighbour]));
   const candidate = nextLeaderOf(frame, region, storeOfRef(selection), transfer);
   const subjectRefs = [refTo.region(region.id)];
   // If the Region cannot be split and the user has not selected it, Split goes to the largest Region that can.
@@ -129,8 +132,8 @@ export function defaultActionButtonVerbs(
           target: target.split(halved.id),
           about: [refTo.region(halved.id)],
         },
-    neighbour === undefined || neighbourObstacle !== null
-      ? disabledActionVerb('merge', neighbourObstacle ?? '')
+    neighbour === undefined || mergeObstacle !== null
+      ? disabledActionVerb('merge', mergeObstacle ?? '')
       : {
           id: 'merge',
           action: { do: 'mergeRegion', region: region.id, target: neighbour.id },
@@ -158,6 +161,12 @@ function obstacleOf(frame: Frame, { id, leader }: RegionRow): string | null {
   if (pd === undefined) return why.noPd;
   if (pd.unheard?.includes(id) === true) return why.unheard(id);
   return pd.operators.some((operator) => blocksUserOperators(operator, id)) ? why.busy(id) : null;
+}
+
+/** PD does not merge a Region that has a learner. A busy Region's learner does not count, because its operator may yet promote it. */
+function learnerObstacleOf(frame: Frame, regions: readonly RegionRow[]): string | null {
+  const withLearner = regions.find((row) => row.learners !== undefined && obstacleOf(frame, row) === null);
+  return withLearner === undefined ? null : say.story.verbs.why.hasLearner(withLearner.id);
 }
 
 /**

@@ -217,6 +217,7 @@ export const stageStringsEn = {
       unheard: (id: number) => `PD awaits Region ${id}`,
       busy: (id: number) => `Region ${id} is busy`,
       tooFewKeys: (id: number) => `Region ${id} too small`,
+      hasLearner: (id: number) => `Region ${id} has a learner`,
       noNeighbour: 'no neighbour',
       oneReplica: 'only one replica',
       noFollower: 'no follower is up',

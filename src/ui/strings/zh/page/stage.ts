@@ -210,6 +210,7 @@ export const stageStringsZh: TranslationOf<typeof english> = {
       unheard: (id) => `Region ${id} 未上报`,
       busy: (id) => `Region ${id} 正忙`,
       tooFewKeys: (id) => `Region ${id} 数据太少`,
+      hasLearner: (id) => `Region ${id} 带有 learner`,
       noNeighbour: '没有相邻 Region',
       oneReplica: '只有一个副本',
       noFollower: '没有可用的 follower',
